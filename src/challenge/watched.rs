@@ -32,8 +32,8 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
     button("link", "watch").on(onclick).text("Watch it")
 }
 
-/// The trouble that is watched, the demand that it breaks, and how much of its flaw there is at this moment. It also
-/// lets the run skip its waiting.
+/// The fault scenario that is watched, the demand that it breaks, and how much of its flaw there is at this moment. It
+/// also lets the run skip its waiting.
 #[partitura_component::component]
 pub fn WatchedFigure() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());

@@ -122,7 +122,7 @@ impl JobWorker {
         }
     }
 
-    /// Plays a design in one trouble. `Err` has a sentence for the visitor.
+    /// Plays a design in one fault scenario. `Err` has a sentence for the visitor.
     pub async fn examine(&mut self, design: &SentDesign, run: TestRun) -> Result<TestOutcome, String> {
         match self.run(Job::Examine(design.clone(), run)).await? {
             JobReply::Outcome(outcome) => Ok(outcome),

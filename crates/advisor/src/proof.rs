@@ -313,7 +313,7 @@ impl Pair {
             if client.role == Role::Producer {
                 set_producer(script, client);
             }
-            let seconds = (rule.trouble)(&mut Moment {
+            let seconds = (rule.inject_faults)(&mut Moment {
                 script,
                 at_ms,
                 turn,

@@ -359,7 +359,7 @@ fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
     storm.calm_setup.bug = Some(Bug::ElectOutsideIsr);
     let broken = play(&storm).violation.expect("it is noticed").invariant;
     let small = shrink(&storm, 100, |_| {}).expect("it fails");
-    assert!(small.troubles() < storm.troubles());
+    assert!(small.fault_count() < storm.fault_count());
     assert_eq!(
         play(&small).violation.map(|violation| violation.invariant),
         Some(broken)

@@ -50,9 +50,9 @@ fn verdict_on(demand: usize, plan: &Plan) -> DemandVerdict {
     let challenge = design.challenge.clone();
     let (mut examiner, mut examination) = (Examiner::new(design.clone()), Examination::new(design));
     for &seed in &challenge.seeds {
-        for &trouble in challenge.demands[demand].troubles() {
+        for &fault_scenario in challenge.demands[demand].fault_scenarios() {
             if examination.verdicts()[demand].state == DemandState::Open {
-                examination.add(examiner.play(TestRun { seed, trouble }).unwrap());
+                examination.add(examiner.play(TestRun { seed, fault_scenario }).unwrap());
             }
         }
     }
@@ -229,7 +229,7 @@ fn a_design_that_does_nothing_fails_each_demand_that_is_played() {
     for (id, _) in CHALLENGES {
         let plan = Plan::new(Rc::new(Scenario::built_in(id).unwrap()));
         let demands = &plan.scenario.challenge.as_ref().unwrap().demands;
-        for demand in (0..demands.len()).filter(|demand| !demands[*demand].troubles().is_empty()) {
+        for demand in (0..demands.len()).filter(|demand| !demands[*demand].fault_scenarios().is_empty()) {
             let sentence = verdict_on(demand, &plan).sentence();
             assert!(sentence.contains("no consumers write"), "{id}: {sentence}");
         }

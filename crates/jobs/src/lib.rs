@@ -33,7 +33,7 @@ pub enum Job {
     ContinueExport,
     /// Plays a trial. The reply is [`JobReply::Readings`].
     Trial(Trial),
-    /// Plays a design in one trouble of its challenge. The reply is [`JobReply::Outcome`].
+    /// Plays a design in one fault scenario of its challenge. The reply is [`JobReply::Outcome`].
     Examine(SentDesign, TestRun),
     /// Holds the rules of the advisor against a design. The reply is [`JobReply::Objections`].
     Object(SentDesign),
@@ -65,7 +65,7 @@ pub enum JobReply {
     ExportEnd,
     /// A reading for each moment of a trial.
     Readings(Vec<Reading>),
-    /// What came of a trouble.
+    /// What came of a fault scenario.
     Outcome(TestOutcome),
     /// What an interviewer would object to.
     Objections(Vec<Objection>),
@@ -315,7 +315,12 @@ mod tests {
         let design = Design::new(run.plan()).unwrap();
         let [crash, broker] = ["crash", "broker"].map(|id| TestRun {
             seed: design.challenge.seeds[1],
-            trouble: design.challenge.troubles.iter().position(|one| one.id == id).unwrap(),
+            fault_scenario: design
+                .challenge
+                .fault_scenarios
+                .iter()
+                .position(|one| one.id == id)
+                .unwrap(),
         });
         let alone = Examiner::new(design).play(broker).unwrap();
         let (mut worker, sent) = (JobRunner::default(), SentDesign::new(run.plan(), None));

@@ -23,7 +23,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_blind = client.settings.value(Setting::ISOLATION_LEVEL) != Some("read_committed");
             is_blind.then(|| Change::default().with(Setting::ISOLATION_LEVEL, "read_committed"))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| {
                 [Setting::ISOLATION_LEVEL.name, Setting::TRANSACTIONAL_ID.name].contains(&name)
             });
@@ -44,7 +44,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_hasty = waits_ms.iter().take(2).all(|wait_ms| *wait_ms < 50);
             is_hasty.then(|| Change::default().with(setting, setting.default()))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| {
                 name == Setting::RETRY_DELAYS_MS.name
             });
@@ -69,7 +69,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_too_long = unpolled_ms > number_or_default(&client.settings, Setting::MAX_POLL_INTERVAL_MS);
             is_too_long.then(|| Change::default().with(Setting::FAILURE_POLICY, "stop"))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| {
                 name == Setting::FAILURE_POLICY.name
             });
@@ -90,7 +90,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_automatic = client.settings.value(Setting::ENABLE_AUTO_COMMIT) == Some("true");
             (has_workers && is_automatic).then(|| Change::default().with(Setting::ENABLE_AUTO_COMMIT, false))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| {
                 [Setting::WORKERS.name, Setting::ENABLE_AUTO_COMMIT.name].contains(&name)
             });
@@ -111,7 +111,7 @@ pub(super) static RULES: [Rule; 7] = [
                 && client.settings.value(Setting::FAILURE_POLICY) == Some("stop");
             is_endless.then(|| Change::default().with(Setting::RETRY_POISON, "off"))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| name == Setting::RETRY_POISON.name);
             moment.script.set(Setting::OWN_KEYS, "anna,ben");
             moment.script.act(moment.at_ms, "poison:key:anna");
@@ -129,7 +129,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_too_soon = gives_up && waits_ms(&client.settings)?.iter().sum::<u64>() < OUTAGE_MS;
             is_too_soon.then(|| Change::default().with(Setting::FAILURE_POLICY, "stop"))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             set_all(moment.script, moment.client, |name| {
                 [Setting::FAILURE_POLICY.name, Setting::RETRY_DELAYS_MS.name].contains(&name)
             });
@@ -150,7 +150,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_at_least_once = client.settings.value(Setting::PROCESSING_GUARANTEE) != Some(EXACTLY_ONCE);
             (counts && is_at_least_once).then(|| Change::default().with(Setting::PROCESSING_GUARANTEE, EXACTLY_ONCE))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let script = &mut *moment.script;
             set_all(script, moment.client, |name| {
                 [Setting::STREAM_OPERATION.name, Setting::PROCESSING_GUARANTEE.name].contains(&name)

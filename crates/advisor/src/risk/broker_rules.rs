@@ -15,7 +15,7 @@ pub(super) static RULES: [Rule; 5] = [
                 for a moment. Then the leader loses its disk.",
         harm: Harm::LOST,
         check: Check::MinimumOfBrokers,
-        trouble: |moment| {
+        inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
             let (script, at_ms) = (&mut *moment.script, moment.at_ms);
             script.set(Setting::RELEASE_VERSION, "4.0");
@@ -44,7 +44,7 @@ pub(super) static RULES: [Rule; 5] = [
                 elected.",
         harm: Harm::new("stopped writes for more than 20 s", Sign::Stops(20)),
         check: Check::Controllers(|quorum| quorum.size < 3),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let real = moment.quorum.filter(|_| !moment.is_cured);
             let is_combined = moment.quorum.is_some_and(|quorum| !quorum.combined.is_empty());
             moment
@@ -72,7 +72,7 @@ pub(super) static RULES: [Rule; 5] = [
             let is_rare = brokers.number(Setting::BROKER_HEARTBEAT_INTERVAL_MS) > Some(3_000);
             is_long.then(|| change.with_if(is_rare, Setting::BROKER_HEARTBEAT_INTERVAL_MS, 2_000))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.with_broker_settings(&[
                 Setting::BROKER_SESSION_TIMEOUT_MS,
                 Setting::BROKER_HEARTBEAT_INTERVAL_MS,
@@ -90,7 +90,7 @@ pub(super) static RULES: [Rule; 5] = [
             let is_off = brokers.value(Setting::CONTROLLED_SHUTDOWN_ENABLE)? == "false";
             is_off.then(|| Change::default().with(Setting::CONTROLLED_SHUTDOWN_ENABLE, true))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.with_broker_settings(&[Setting::CONTROLLED_SHUTDOWN_ENABLE]);
             moment.act(0, "stop", &moment.replicas[..1]);
             5
@@ -110,7 +110,7 @@ pub(super) static RULES: [Rule; 5] = [
             let change = Change::default().with(OFFSETS_COPIES, 3);
             (brokers.number(OFFSETS_COPIES)? == 1).then(|| change.with_if(needs_all, Setting::MIN_INSYNC_REPLICAS, 2))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.with_broker_settings(&[OFFSETS_COPIES, Setting::MIN_INSYNC_REPLICAS]);
             moment.act(0, "stop", &moment.replicas[..1]);
             8

@@ -26,7 +26,7 @@ pub(super) static RULES: [Rule; 3] = [
             client.settings.get(Setting::RATE)?;
             (client.settings.number(Setting::PARTITIONS)? == 1).then(|| Change::default().with(Setting::PARTITIONS, 3))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let (script, partitions) = (
                 &mut *moment.script,
                 number_or_default(moment.client, Setting::PARTITIONS),
@@ -55,7 +55,7 @@ pub(super) static RULES: [Rule; 3] = [
             let is_wasteful = client.settings.number(Setting::CONSUMERS)? > partitions + 1;
             is_wasteful.then(|| Change::default().with(Setting::CONSUMERS, partitions))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let number = |setting| number_or_default(moment.client, setting);
             let idle = number(Setting::CONSUMERS).saturating_sub(number(Setting::PARTITIONS));
             let partitions = moment
@@ -79,7 +79,7 @@ pub(super) static RULES: [Rule; 3] = [
             let change = Change::default().with(Setting::CONSUMERS, consumers);
             Some(change.with(Setting::PARTITIONS, consumers))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let rate = utilization_percent(moment.client).unwrap_or(1).clamp(1, 100);
             moment.script.set(Setting::CONSUMERS, 1);
             moment.script.set(Setting::PROCESSING_MS, PROCESSING_MS);

@@ -23,7 +23,7 @@ pub(super) static RULES: [Rule; 7] = [
             (client.library == ClientLibrary::Librdkafka && is_early)
                 .then(|| Change::default().with(Setting::ENABLE_AUTO_OFFSET_STORE, false))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let script = &mut *moment.script;
             script.set(Setting::CONSUMER_CLIENT, "confluent-kafka");
             set_all(script, moment.client, |name| {
@@ -71,7 +71,7 @@ pub(super) static RULES: [Rule; 7] = [
             };
             is_too_many.then_some(change)
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             // 100 records fit into the interval of the run. More than 250 would only make it longer.
             let (records, fitting) = poll_and_limit(moment.client);
             let script = &mut *moment.script;
@@ -98,7 +98,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_latest = client.settings.value(Setting::AUTO_OFFSET_RESET)? == "latest";
             is_latest.then(|| Change::default().with(Setting::AUTO_OFFSET_RESET, "earliest"))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let script = &mut *moment.script;
             set_all(script, moment.client, |name| name == Setting::AUTO_OFFSET_RESET.name);
             // Clients refresh their metadata every 5 s here instead of every 5 minutes, each from its own start.
@@ -122,7 +122,7 @@ pub(super) static RULES: [Rule; 7] = [
             let is_large = client.settings.number(Setting::FETCH_MIN_BYTES)? > 1_000;
             is_large.then(|| Change::default().with(Setting::FETCH_MIN_BYTES, 1))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let real = moment.real_rate.unwrap_or(100.0).max(1.0);
             let (rate, bytes) = (
                 real.min(100.0),
@@ -150,7 +150,7 @@ pub(super) static RULES: [Rule; 7] = [
             let (setting, interval_ms) = commit_interval(&client.settings)?;
             (interval_ms > 30_000).then(|| Change::default().with(setting, 5_000))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let interval_ms = commit_interval(moment.client).map_or(0, |(_, ms)| ms.min(3_600_000));
             let script = &mut *moment.script;
             script.set(Setting::ENABLE_AUTO_COMMIT, true);
@@ -181,7 +181,7 @@ pub(super) static RULES: [Rule; 7] = [
                     .with_if(is_rare, Setting::HEARTBEAT_INTERVAL_MS, 3_000);
             (session_ms > 60_000).then_some(change)
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment
                 .script
                 .set(Setting::SESSION_TIMEOUT_MS, session(moment.client).1.min(1_800_000));
@@ -205,7 +205,7 @@ pub(super) static RULES: [Rule; 7] = [
             // The default also fits after the cure of a long session timeout.
             is_rare.then(|| Change::default().with(Setting::HEARTBEAT_INTERVAL_MS, (session_ms / 3).min(3_000)))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let share = number_or_default(moment.client, Setting::HEARTBEAT_INTERVAL_MS) as f64
                 / session(moment.client).1 as f64;
             let pause_ms = moment.at_ms + moment.turn * 163;

@@ -22,7 +22,7 @@ pub(super) static RULES: [Rule; 5] = [
             let change = Change::default().with(Setting::ACKS, "all");
             (client.settings.value(Setting::ACKS)? != "all").then(|| without_new_duplicates(change, &client.settings))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
             let followers = joined(followers.iter().map(|id| format!("b{id}")), ",");
             moment.script.set(Setting::RATE, 200);
@@ -44,7 +44,7 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::Client(Role::Producer, |client, _| {
             can_duplicate(&client.settings).then(|| with_idempotence(Change::default(), &client.settings))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             // A short timeout keeps the run short. It must leave time to send again.
             let timeout_ms = (number_or_default(moment.client, DELIVERY) / 4).clamp(1, 2_000);
             let given = moment
@@ -69,7 +69,7 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::Client(Role::Producer, |client, brokers| {
             has_few_retries(&client.settings).then(|| patience(&client.settings, brokers))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.script.set(Setting::ACKS, "all");
             moment.act(0, "stop", &moment.replicas[1..]);
             moment.act(8_000, "start", &moment.replicas[1..]);
@@ -84,7 +84,7 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::Client(Role::Producer, |client, brokers| {
             has_short_timeout(&client.settings, brokers).then(|| patience(&client.settings, brokers))
         }),
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.with_broker_settings(&[SESSION]);
             moment.act(
                 0,
@@ -103,7 +103,7 @@ pub(super) static RULES: [Rule; 5] = [
             Sign::Above(Measure::KEYS_SPREAD, 0),
         ),
         check: Check::TwoHashes,
-        trouble: |moment| {
+        inject_faults: |moment| {
             let second = if moment.is_cured {
                 "murmur2_random"
             } else {

@@ -17,7 +17,7 @@ pub struct Rule {
     pub harm: Harm,
     pub(crate) check: Check,
     /// Adds the story to a run. Returns how many seconds the run lasts after [`Moment::at_ms`].
-    pub(crate) trouble: fn(&mut Moment) -> u64,
+    pub(crate) inject_faults: fn(&mut Moment) -> u64,
     /// A sentence that belongs to its cure.
     pub(crate) remark: Option<&'static str>,
 }

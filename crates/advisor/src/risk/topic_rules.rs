@@ -21,7 +21,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, partition| topic.replication_factor.is_some() && partition.copies() == 1,
             cure: sound,
         },
-        trouble: |moment| {
+        inject_faults: |moment| {
             let leader = &moment.replicas[..1];
             moment.act(0, "lose-disk", leader);
             moment.act(2_000, "start", leader);
@@ -39,7 +39,7 @@ pub(super) static RULES: [Rule; 6] = [
             },
             cure: sound,
         },
-        trouble: |moment| {
+        inject_faults: |moment| {
             moment.act(0, "stop", &moment.replicas[..1]);
             5
         },
@@ -53,7 +53,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, partition| topic.min_isr == Some(1) && partition.copies() > 1,
             cure: sound,
         },
-        trouble: |moment| {
+        inject_faults: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
             moment.act(0, "stop", followers);
             moment.act(3_000, "lose-disk", leader);
@@ -70,7 +70,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, partition| topic.is_unclean && partition.copies() > 1,
             cure: |_| Change::default().with(Setting::UNCLEAN_LEADER_ELECTION_ENABLE, false),
         },
-        trouble: |moment| {
+        inject_faults: |moment| {
             let (others, follower) = moment.replicas.split_at(moment.replicas.len() - 1);
             // The controller looks for such elections every five minutes.
             moment.script.set(Setting::UNCLEAN_LEADER_ELECTION_INTERVAL_MS, 1_000);
@@ -90,7 +90,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, _| topic.retention_ms.is_some_and(|ms| ms < SHORT_RETENTION_MS),
             cure: |_| Change::default().with(Setting::RETENTION_MS, Setting::RETENTION_MS.default()),
         },
-        trouble: |moment| stay_away(moment, Setting::RETENTION_MS),
+        inject_faults: |moment| stay_away(moment, Setting::RETENTION_MS),
         remark: Some("The disks need room for seven days then."),
     },
     Rule {
@@ -101,7 +101,7 @@ pub(super) static RULES: [Rule; 6] = [
             concerns: |topic, _| topic.retention_bytes.is_some_and(|bytes| bytes < SMALL_RETENTION_BYTES),
             cure: |_| Change::default().with(Setting::RETENTION_BYTES, -1),
         },
-        trouble: |moment| stay_away(moment, Setting::RETENTION_BYTES),
+        inject_faults: |moment| stay_away(moment, Setting::RETENTION_BYTES),
         remark: Some("Only retention.ms limits the size of the topic then."),
     },
 ];

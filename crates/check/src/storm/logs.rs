@@ -48,7 +48,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     for _ in 0..draw.small(1, 6) {
         let at = draw.between(3_000_000, calm_us - 3_000_000);
         let consumer = draw.small(first_consumer, consumers(setup));
-        let actions = trouble((first_consumer, consumer), setup, &mut draw);
+        let actions = draw_fault((first_consumer, consumer), setup, &mut draw);
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }
@@ -151,7 +151,7 @@ fn add_groups(setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// An action and, after a space, the one that ends it.
-fn trouble((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -> String {
     let broker = draw.small(1, setup.brokers);
     match draw.below(7) {
         0 => format!("crash:c{consumer} start:c{consumer}"),

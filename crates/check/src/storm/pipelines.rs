@@ -46,7 +46,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         let actions = if draw.percent(45) {
             draw.one_of(&own)
         } else {
-            trouble(draw.small(first, consumers(setup)), setup, &mut draw)
+            draw_fault(draw.small(first, consumers(setup)), setup, &mut draw)
         };
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
@@ -56,7 +56,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
 }
 
 /// An action and, after a space, the one that ends it.
-fn trouble(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
     match draw.below(5) {
         0 => format!("crash:c{consumer} start:c{consumer}"),
         1 => format!("pause:c{consumer} resume:c{consumer}"),
@@ -131,7 +131,7 @@ fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, dr
 }
 
 /// An application with one or two outputs, which has retries or a second input. Others may write its first output, too.
-/// Returns its troubles.
+/// Returns its faults.
 fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     add_topic(CARTS, true, setup, draw);
     add_topic(WISHES, true, setup, draw);
@@ -180,7 +180,7 @@ fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     .into()
 }
 
-/// One or two counts of keys that spread their subjects, and a merge. Returns their troubles.
+/// One or two counts of keys that spread their subjects, and a merge. Returns their faults.
 fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     add_topic(VIEWS, true, setup, draw);
     add_topic(COUNTS, false, setup, draw);
@@ -196,7 +196,7 @@ fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         set(setup, counter, "window.grace.ms", &3_600_000);
     }
     add_step(MERGER, "merge", (COUNTS, TOTALS), setup, draw);
-    let mut troubles = vec![format!("{MERGER}/consumers:3"), format!("{COUNTER}/consumers:3")];
+    let mut possible_faults = vec![format!("{MERGER}/consumers:3"), format!("{COUNTER}/consumers:3")];
     if draw.percent(30) {
         add_topic(CHANGELOG, false, setup, draw);
         let partitions = setup
@@ -206,9 +206,9 @@ fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         set(setup, COUNTER, "state.restore", &"changelog");
         set(setup, COUNTER, "output.topic", &format!("{CHANGELOG},{COUNTS}"));
     } else {
-        troubles.push(format!("{VIEWS}/add-partitions:4"));
+        possible_faults.push(format!("{VIEWS}/add-partitions:4"));
     }
-    troubles
+    possible_faults
 }
 
 /// Most steps use Kafka Streams. They commit often, so that no lag is left when the storm is over.

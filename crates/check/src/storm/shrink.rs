@@ -202,7 +202,7 @@ impl Search<'_> {
 
 impl Storm {
     /// The number of faults, without the commands that end one.
-    pub fn troubles(&self) -> usize {
+    pub fn fault_count(&self) -> usize {
         let ends = |command: &Command| {
             matches!(
                 command,

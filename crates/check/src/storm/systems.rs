@@ -18,7 +18,7 @@ const GROUP: &str = "tickets";
 const TABLE: &str = "venues";
 const CHANGELOG: &str = "tickets-changelog";
 
-/// Sets a system up. Returns the troubles that it can have: each is an action and, after a space, the one that ends it.
+/// Sets a system up. Returns the faults that it can have: each is an action and, after a space, the one that ends it.
 type Kind = fn(&mut Setup, &mut Draw) -> Vec<String>;
 
 /// Adds a system to some storms, and its faults before `calm_us`.
@@ -28,9 +28,12 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         return;
     }
     let kinds: [Kind; 7] = [service, service, stream, stream, other_brokers, regions, operator];
-    let troubles = draw.one_of(&kinds)(setup, &mut draw);
+    let possible_faults = draw.one_of(&kinds)(setup, &mut draw);
     for _ in 0..draw.small(1, 5) {
-        let (at, actions) = (draw.between(3_000_000, calm_us - 3_000_000), draw.one_of(&troubles));
+        let (at, actions) = (
+            draw.between(3_000_000, calm_us - 3_000_000),
+            draw.one_of(&possible_faults),
+        );
         for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
             faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
         }
@@ -66,7 +69,7 @@ pub(super) fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToStrin
     applied.expect("invariant storm-is-within-the-settings");
 }
 
-/// Adds the topic and its group. Returns the troubles of one of its consumers.
+/// Adds the topic and its group. Returns the faults of one of its consumers.
 fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let first = consumers(setup) + 1;
     for topic in topics.split(',') {
@@ -93,7 +96,7 @@ fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<Stri
 }
 
 fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
-    let mut troubles = topic_and_group(TOPIC, setup, draw);
+    let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, TOPIC, "rate", &0);
     set_for_run(setup, "service.topic", &TOPIC);
     set_for_run(setup, "service.rate", &draw.one_of(&[2, 10]));
@@ -102,30 +105,30 @@ fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     set_for_run(setup, "offset.flush.interval.ms", &draw.between(500, 5_000));
     if writes != "outbox" && draw.percent(50) {
         set_for_run(setup, "schema.registry", &"on");
-        troubles.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
+        possible_faults.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
     }
     let mut workers = Draw::named(setup.seed, "storm connect workers");
     if writes == "outbox" && workers.percent(50) {
         set_for_run(setup, "connect.workers", &"several");
         set_for_run(setup, "scheduled.rebalance.max.delay.ms", &workers.between(0, 3_000));
-        troubles.push("stop:connect start:connect".to_owned());
+        possible_faults.push("stop:connect start:connect".to_owned());
     }
     if writes == "outbox" && Draw::named(setup.seed, "storm outbox rows").percent(50) {
         set_for_run(setup, "outbox.rows", &"deleted");
     }
-    troubles.push("crash-between start:service".to_owned());
+    possible_faults.push("crash-between start:service".to_owned());
     let systems = [System::Service, System::Database, System::Connect, System::Registry];
     for name in systems
         .into_iter()
         .filter(|system| setup.systems.has(*system))
         .map(System::name)
     {
-        troubles.extend([
+        possible_faults.extend([
             format!("crash:{name} start:{name}"),
             format!("pause:{name} resume:{name}"),
         ]);
     }
-    troubles
+    possible_faults
 }
 
 fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
@@ -134,7 +137,7 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         return join(setup, draw);
     }
     let first = consumers(setup) + 1;
-    let mut troubles = topic_and_group(TOPIC, setup, draw);
+    let mut possible_faults = topic_and_group(TOPIC, setup, draw);
     set(setup, GROUP, "stream.operation", &"count");
     set(setup, GROUP, "restore.ms", &draw.one_of(&[0, 5]));
     library(setup);
@@ -148,18 +151,18 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         set(setup, GROUP, "output.topic", &CHANGELOG);
         let guarantee = draw.one_of(&["exactly_once_v2", "exactly_once_v2", "at_least_once"]);
         set(setup, GROUP, "processing.guarantee", &guarantee);
-        troubles.push(format!("crash-after:c{first}:send start:c{first}"));
+        possible_faults.push(format!("crash-after:c{first}:send start:c{first}"));
     } else if own.percent(50) {
         // No window closes, so each record must be counted.
         set(setup, GROUP, "window.size.ms", &own.between(500, 5_000));
         set(setup, GROUP, "window.grace.ms", &3_600_000);
     }
-    troubles
+    possible_faults
 }
 
 /// Its tasks wait for each other's partitions, and must still catch up.
 fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
-    let troubles = topic_and_group(&format!("{TOPIC},{TABLE}"), setup, draw);
+    let possible_faults = topic_and_group(&format!("{TOPIC},{TABLE}"), setup, draw);
     same_partitions(TABLE, setup);
     set(setup, TABLE, "rate", &draw.one_of(&[0, 2]));
     set(setup, GROUP, "stream.operation", &"join");
@@ -167,7 +170,7 @@ fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     if library(setup) {
         set(setup, GROUP, "max.task.idle.ms", &draw.one_of(&[-1, 0, 0, 500]));
     }
-    troubles
+    possible_faults
 }
 
 /// Most stream applications use Kafka Streams. They commit often, so that no lag is left when the storm is over.
@@ -224,7 +227,7 @@ fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 
 fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let copy = format!("west.{TOPIC}");
-    let mut troubles = topic_and_group(&format!("{TOPIC},{copy}"), setup, draw);
+    let mut possible_faults = topic_and_group(&format!("{TOPIC},{copy}"), setup, draw);
     same_partitions(&copy, setup);
     set_for_run(setup, "mirror.topic", &TOPIC);
     set_for_run(setup, "mirror.direction", &"both-ways");
@@ -246,8 +249,8 @@ fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         "region:west:down region:west:up",
         "failover:west failover:east",
     ];
-    troubles.extend(faults.map(str::to_owned));
-    troubles
+    possible_faults.extend(faults.map(str::to_owned));
+    possible_faults
 }
 
 fn operator(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {

@@ -26,7 +26,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         for _ in 0..draw.small(0, 4) {
             let at = draw.between(3_000_000, calm_us - 3_000_000);
             let consumer = draw.small(first_consumer, consumers(setup));
-            for (action, at) in trouble((topic, &group, consumer), setup, &mut draw)
+            for (action, at) in draw_fault((topic, &group, consumer), setup, &mut draw)
                 .split(' ')
                 .zip([at, at + draw.millis(100, 2_900)])
             {
@@ -105,7 +105,7 @@ fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut Draw) {
 }
 
 /// An action and, after a space, the one that ends it.
-fn trouble((topic, group, consumer): (&str, &str, u8), setup: &Setup, draw: &mut Draw) -> String {
+fn draw_fault((topic, group, consumer): (&str, &str, u8), setup: &Setup, draw: &mut Draw) -> String {
     match draw.below(9) {
         0 => format!("crash:c{consumer} start:c{consumer}"),
         1 => format!("pause:c{consumer} resume:c{consumer}"),

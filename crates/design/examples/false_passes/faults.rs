@@ -1,11 +1,11 @@
-//! The faults of a trouble, at other moments and on other nodes.
+//! The faults of a fault scenario, at other moments and on other nodes.
 
 use super::pick;
 use partitura_design::judge::Design;
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
-use partitura_lesson::challenge::{ChallengeTrouble, TroubleAction, TroubleRole};
+use partitura_lesson::challenge::{FaultAction, FaultRole, FaultScenario};
 
 /// The calls after which a consumer can crash.
 const CALLS: [&str; 5] = ["poll", "process", "send", "send-offsets", "commit"];
@@ -13,28 +13,28 @@ const CALLS: [&str; 5] = ["poll", "process", "send", "send-offsets", "commit"];
 /// phase of that timer.
 const MAX_SHIFT_US: Micros = 6_000_000;
 
-/// Whether something fails in the trouble. The other troubles only bring more load.
-pub(super) fn has_fault(trouble: &ChallengeTrouble) -> bool {
-    let is_load = |action: &TroubleAction| matches!(action, TroubleAction::Set(setting, _) if ![Setting::DOWNSTREAM, Setting::FAILURE_PERCENT].contains(setting));
-    trouble.steps.iter().any(|step| !is_load(&step.action))
+/// Whether something fails in the fault scenario. The other fault scenarios only bring more load.
+pub(super) fn has_fault(fault_scenario: &FaultScenario) -> bool {
+    let is_load = |action: &FaultAction| matches!(action, FaultAction::Set(setting, _) if ![Setting::DOWNSTREAM, Setting::FAILURE_PERCENT].contains(setting));
+    fault_scenario.steps.iter().any(|step| !is_load(&step.action))
 }
 
-/// Returns the trouble with its faults delayed, and at another pace. Half of the time they strike random nodes.
-pub(super) fn at_random(trouble: &ChallengeTrouble, design: &Design, random: &mut Random) -> ChallengeTrouble {
-    let mut moved = trouble.clone();
+/// Returns the fault scenario with its faults delayed, and at another pace. Half of the time they strike random nodes.
+pub(super) fn at_random(fault_scenario: &FaultScenario, design: &Design, random: &mut Random) -> FaultScenario {
+    let mut moved = fault_scenario.clone();
     let shift_us = random.below_u64(MAX_SHIFT_US);
-    let first_us = trouble.steps.first().map_or(0, |step| step.at_us);
-    let last_us = trouble.steps.last().map_or(0, |step| step.at_us);
+    let first_us = fault_scenario.steps.first().map_or(0, |step| step.at_us);
+    let last_us = fault_scenario.steps.last().map_or(0, |step| step.at_us);
     // A demand says how long an outage lasts, so an outage only gets shorter. A stall or a cut also gets longer.
     let span_us = (last_us - first_us).max(1);
-    let new_span_us = 1 + random.below_u64(span_us + if trouble.has_faults() { MAX_SHIFT_US } else { 0 });
+    let new_span_us = 1 + random.below_u64(span_us + if fault_scenario.has_faults() { MAX_SHIFT_US } else { 0 });
     let moment = |at_us: Micros| shift_us + first_us + (at_us - first_us) * new_span_us / span_us;
-    moved.lasts_us = moment(last_us) + trouble.lasts_us - last_us;
+    moved.lasts_us = moment(last_us) + fault_scenario.lasts_us - last_us;
     let victims = Victims::draw(design, random).filter(|_| random.below(2) == 0);
     for step in &mut moved.steps {
         step.at_us = moment(step.at_us);
-        if let (TroubleAction::Do(action), Some(victims)) = (&mut step.action, &victims) {
-            if TroubleRole::Consumer.is_in(action) {
+        if let (FaultAction::Do(action), Some(victims)) = (&mut step.action, &victims) {
+            if FaultRole::Consumer.is_in(action) {
                 step.database = None;
             }
             *action = victims.name_in(action);
@@ -43,7 +43,7 @@ pub(super) fn at_random(trouble: &ChallengeTrouble, design: &Design, random: &mu
     moved
 }
 
-/// The nodes that stand for the roles of a trouble.
+/// The nodes that stand for the roles of a fault scenario.
 struct Victims {
     consumer: u32,
     call: &'static str,

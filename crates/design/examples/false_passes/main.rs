@@ -25,7 +25,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// How often each trouble with a fault is played anew for one design.
+/// How often each fault scenario with a fault is played anew for one design.
 const ROUNDS: usize = 3;
 
 fn main() -> Result<ExitCode, Box<dyn Error>> {
@@ -107,24 +107,27 @@ fn is_good(design: &Design) -> Result<bool, String> {
 fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
     for _ in 0..ROUNDS {
         let mut moved = design.clone();
-        let troubles = &design.challenge.troubles;
-        let at_random = troubles
+        let fault_scenarios = &design.challenge.fault_scenarios;
+        let at_random = fault_scenarios
             .iter()
-            .map(|trouble| faults::at_random(trouble, design, random));
-        Arc::make_mut(&mut moved.challenge).troubles = at_random.collect();
+            .map(|fault_scenario| faults::at_random(fault_scenario, design, random));
+        Arc::make_mut(&mut moved.challenge).fault_scenarios = at_random.collect();
         let (mut examiner, seed) = (Examiner::new(moved), 1_000 + random.below_u64(1_000_000));
-        for (index, trouble) in troubles.iter().enumerate() {
-            if !faults::has_fault(trouble) || design.challenge.demands_on(index).next().is_none() {
+        for (index, fault_scenario) in fault_scenarios.iter().enumerate() {
+            if !faults::has_fault(fault_scenario) || design.challenge.demands_on(index).next().is_none() {
                 continue;
             }
             // Some faults are impossible on a random node, such as a crash in a call that it never makes.
-            let Ok(outcome) = examiner.play(TestRun { seed, trouble: index }) else {
+            let Ok(outcome) = examiner.play(TestRun {
+                seed,
+                fault_scenario: index,
+            }) else {
                 continue;
             };
             if let Some(report) = outcome.findings.iter().find_map(|finding| finding.failure.as_ref()) {
                 return Some(format!(
                     "# {}, seed {seed}: {:?} {}, limit {}: {}\n# {:?}\n",
-                    trouble.id, report.flaw, report.amount, report.limit, report.cause.words, outcome.actions
+                    fault_scenario.id, report.flaw, report.amount, report.limit, report.cause.words, outcome.actions
                 ));
             }
         }

@@ -1,15 +1,15 @@
-//! Who plays the roles of a trouble. It strikes where it hurts most, and so no design is spared by luck.
+//! Who plays the roles of a fault scenario. It strikes where it hurts most, and so no design is spared by luck.
 
 use super::Design;
 use super::deliveries::Deliveries;
-use super::examination::troubles;
+use super::examination::fault_scenarios;
 use super::words::retry_waits;
 use partitura_engine::apps::application::{CallName, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{GroupSetup, Scope, Setting};
 use partitura_engine::sim::{Command, World};
-use partitura_lesson::challenge::{BROKEN_KEY, ChallengeTrouble, TroubleAction, TroubleRole, TroubleStep};
+use partitura_lesson::challenge::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
 
 /// A longer stall would keep the candidate waiting. Such rare commits get an objection anyway.
 const MAX_STALL_US: Micros = 120_000_000;
@@ -19,7 +19,7 @@ const LAST_ATTEMPT_US: Micros = 1_000_000;
 const LOOK_AHEAD_US: Micros = 250_000;
 const MAX_LOOK_AHEAD_US: Micros = 30_000_000;
 
-/// The nodes of the roles. They are chosen once, when the trouble begins.
+/// The nodes of the roles. They are chosen once, when the fault scenario begins.
 pub(super) struct Cast {
     /// The leader first.
     brokers: Vec<NodeId>,
@@ -39,12 +39,7 @@ impl Cast {
     }
 
     /// The commands of a step for this design.
-    pub(super) fn commands_of(
-        &self,
-        step: &TroubleStep,
-        design: &Design,
-        world: &World,
-    ) -> Result<Vec<Command>, String> {
+    pub(super) fn commands_of(&self, step: &FaultStep, design: &Design, world: &World) -> Result<Vec<Command>, String> {
         let (setup, databases, brokers) = (&design.setup, &design.challenge.databases, &self.brokers);
         let chosen = step.database.map_or(&databases[..], |place| &databases[place..=place]);
         let writers = chosen.iter().filter_map(|database| design.writer_of(database));
@@ -53,7 +48,7 @@ impl Cast {
             None => (0..setup.groups.len()).collect(),
         };
         match &step.action {
-            TroubleAction::Set(setting, value) => {
+            FaultAction::Set(setting, value) => {
                 let command = setting.command(value)?;
                 Ok(match setting.scope() {
                     Scope::Group => writers.map(|group| setup.addressed(command.clone(), group)).collect(),
@@ -61,7 +56,7 @@ impl Cast {
                     Scope::Run => vec![command],
                 })
             }
-            TroubleAction::BrokenRecord => {
+            FaultAction::BrokenRecord => {
                 let source = design.source();
                 let (partition, next) = next_record(world, source);
                 // The key matches no record. It tells the judge that this run has a broken one.
@@ -69,17 +64,17 @@ impl Cast {
                 let readers = (0..setup.groups.len()).filter(|group| setup.topics_of(*group).contains(&source));
                 Ok(readers.map(|group| setup.addressed(poison.clone(), group)).collect())
             }
-            TroubleAction::Do(action) => {
-                let consumers: Vec<Option<NodeId>> = match TroubleRole::Consumer.is_in(action) {
+            FaultAction::Do(action) => {
+                let consumers: Vec<Option<NodeId>> = match FaultRole::Consumer.is_in(action) {
                     true => groups.iter().map(|group| self.consumers[*group]).collect(),
                     false => vec![None],
                 };
                 let commands = consumers.into_iter().map(|consumer| {
-                    TroubleRole::fill(action, |role| match role {
-                        TroubleRole::Leader => brokers.iter().take(1).copied().collect(),
-                        TroubleRole::Follower => brokers.iter().skip(1).take(1).copied().collect(),
-                        TroubleRole::Followers => brokers.iter().skip(1).copied().collect(),
-                        TroubleRole::Consumer => consumer.into_iter().collect(),
+                    FaultRole::fill(action, |role| match role {
+                        FaultRole::Leader => brokers.iter().take(1).copied().collect(),
+                        FaultRole::Follower => brokers.iter().skip(1).take(1).copied().collect(),
+                        FaultRole::Followers => brokers.iter().skip(1).copied().collect(),
+                        FaultRole::Consumer => consumer.into_iter().collect(),
                     })
                 });
                 let commands = commands.filter_map(Result::transpose);
@@ -89,23 +84,23 @@ impl Cast {
     }
 
     /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
-    pub(super) fn extension_us(step: &TroubleStep, trouble: &ChallengeTrouble, design: &Design) -> Micros {
+    pub(super) fn extension_us(step: &FaultStep, fault_scenario: &FaultScenario, design: &Design) -> Micros {
         let writer = (step.database).map(|place| design.writer_of(&design.challenge.databases[place]));
         let groups = design.setup.groups.iter().enumerate();
         let groups = groups.filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)));
         let groups = groups.map(|(_, group)| group);
         let extension_us = match &step.action {
-            TroubleAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
-            TroubleAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
-                let is_demanded = |index: &usize| design.challenge.troubles[*index].id == trouble.id;
-                let is_end = |end: &&TroubleStep| end.at_us > step.at_us && end.database == step.database;
-                let end_us = trouble
+            FaultAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
+            FaultAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
+                let is_demanded = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
+                let is_end = |end: &&FaultStep| end.at_us > step.at_us && end.database == step.database;
+                let end_us = fault_scenario
                     .steps
                     .iter()
                     .find(is_end)
-                    .map_or(trouble.lasts_us, |end| end.at_us);
+                    .map_or(fault_scenario.lasts_us, |end| end.at_us);
                 // A follow-up asks about an outage of exactly its length.
-                let groups = groups.filter(|_| troubles(design, true).iter().any(is_demanded));
+                let groups = groups.filter(|_| fault_scenarios(design, true).iter().any(is_demanded));
                 groups
                     .filter_map(|group| longer_outage_us(group, end_us - step.at_us))
                     .max()

@@ -10,7 +10,7 @@ pub struct Examination {
     pub design: Design,
     /// What an interviewer would object to; `None` until [`Design::objections`] has said it.
     pub objections: Option<Vec<Objection>>,
-    /// In the order of their seeds and troubles, whatever the order was in which they came.
+    /// In the order of their seeds and fault scenarios, whatever the order was in which they came.
     pub(super) outcomes: Vec<TestOutcome>,
     pub(super) seeds: Vec<u64>,
     /// The runs that are not handed out yet.
@@ -28,11 +28,14 @@ impl Examination {
     /// The examination on other seeds.
     #[must_use]
     pub fn on_seeds(seeds: Vec<u64>, design: Design) -> Self {
-        let troubles = troubles(&design, true);
+        let fault_scenarios = fault_scenarios(&design, true);
         let runs = |seed: &u64| {
-            troubles
+            fault_scenarios
                 .iter()
-                .map(|&trouble| TestRun { seed: *seed, trouble })
+                .map(|&fault_scenario| TestRun {
+                    seed: *seed,
+                    fault_scenario,
+                })
                 .collect::<Vec<_>>()
         };
         Self {
@@ -53,19 +56,21 @@ impl Examination {
         if !self.has_asked_more && self.has_passed() {
             self.has_asked_more = true;
             let seed = *self.seeds.last()?;
-            let follow_ups = troubles(&self.design, false).into_iter();
-            self.waiting = follow_ups.map(|trouble| TestRun { seed, trouble }).collect();
+            let follow_ups = fault_scenarios(&self.design, false).into_iter();
+            self.waiting = follow_ups
+                .map(|fault_scenario| TestRun { seed, fault_scenario })
+                .collect();
         }
         let left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
-        // The second examiner of a seed begins at the other end of the troubles, so each of them is tried early.
+        // The second examiner of a seed begins at the other end of the fault scenarios, so each of them is tried early.
         let fullest = || (0..self.waiting.len()).max_by_key(|place| left(self.waiting[*place].seed));
         let is_first = self.waiting.len() == self.runs() && !self.has_asked_more;
         let place = own.or(is_first.then_some(0)).or_else(fullest)?;
         let run = self.waiting.remove(place);
         if own.is_none() && !is_first {
             sort_by_key(&mut self.waiting, |other| {
-                (other.seed == run.seed).then_some(std::cmp::Reverse(other.trouble))
+                (other.seed == run.seed).then_some(std::cmp::Reverse(other.fault_scenario))
             });
         }
         Some(run)
@@ -100,7 +105,7 @@ impl Examination {
         for run in std::mem::take(&mut self.waiting) {
             let verdicts = self.verdicts();
             let is_open = |(place, _): (usize, _)| verdicts[place].state == DemandState::Open;
-            if self.design.challenge.demands_on(run.trouble).any(is_open) {
+            if self.design.challenge.demands_on(run.fault_scenario).any(is_open) {
                 self.add(examiner.play(run)?);
             }
         }
@@ -111,7 +116,7 @@ impl Examination {
     /// Number of runs that the demands need.
     #[must_use]
     pub fn runs(&self) -> usize {
-        self.seeds.len() * troubles(&self.design, true).len()
+        self.seeds.len() * fault_scenarios(&self.design, true).len()
     }
 
     /// Number of those that are played.
@@ -131,7 +136,7 @@ impl Examination {
     #[must_use]
     pub fn is_over(&self) -> bool {
         let follow_ups = if self.has_passed() {
-            troubles(&self.design, false).len()
+            fault_scenarios(&self.design, false).len()
         } else {
             0
         };
@@ -139,9 +144,9 @@ impl Examination {
     }
 }
 
-/// The places of the troubles that a demand names, or of the others.
-pub(super) fn troubles(design: &Design, are_demanded: bool) -> Vec<usize> {
-    let places = 0..design.challenge.troubles.len();
+/// The places of the fault scenarios that a demand names, or of the others.
+pub(super) fn fault_scenarios(design: &Design, are_demanded: bool) -> Vec<usize> {
+    let places = 0..design.challenge.fault_scenarios.len();
     let is_wanted = |place: &usize| design.challenge.demands_on(*place).next().is_some() == are_demanded;
     places.filter(is_wanted).collect()
 }

@@ -1,4 +1,4 @@
-//! Plays a design in one trouble, on one seed, and holds what came of it against the demands.
+//! Plays a design in one fault scenario, on one seed, and holds what came of it against the demands.
 
 use super::arrivals::Arrivals;
 use super::overload::Overload;
@@ -13,7 +13,7 @@ use partitura_run::link::write_action;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
-/// How often the search for the cause of a wait looks at a trouble, at most.
+/// How often the search for the cause of a wait looks at a fault scenario, at most.
 const LOOKS: u64 = 24;
 
 /// One run of an examination.
@@ -21,8 +21,9 @@ const LOOKS: u64 = 24;
 pub struct TestRun {
     /// All chance comes from it.
     pub seed: u64,
-    /// The place of the trouble in its challenge.
-    pub trouble: usize,
+    /// The place of the fault scenario in its challenge.
+    #[serde(rename = "trouble")]
+    pub fault_scenario: usize,
 }
 
 /// What came of a run.
@@ -32,7 +33,7 @@ pub struct TestOutcome {
     pub run: TestRun,
     /// What happened to the design, as the actions of a link.
     pub actions: Vec<(Micros, String)>,
-    /// One for each demand that names the trouble, or one for a follow-up question.
+    /// One for each demand that names the fault scenario, or one for a follow-up question.
     pub findings: Vec<Finding>,
 }
 
@@ -67,7 +68,7 @@ pub struct FlawReport {
     pub course: Vec<u64>,
 }
 
-/// Plays the runs of one design. The troubles of a seed share its healthy beginning.
+/// Plays the runs of one design. The fault scenarios of a seed share its healthy beginning.
 pub struct Examiner {
     design: Design,
     healthy: Option<Playing>,
@@ -83,31 +84,34 @@ impl Examiner {
     /// Plays a run to its end.
     ///
     /// # Errors
-    /// A message if the challenge has no such trouble, or if one of its actions is impossible in this design.
+    /// A message if the challenge has no such fault scenario, or if one of its actions is impossible in this design.
     pub fn play(&mut self, run: TestRun) -> Result<TestOutcome, String> {
         let (design, challenge) = (&self.design, &self.design.challenge);
-        let trouble = challenge
-            .troubles
-            .get(run.trouble)
+        let fault_scenario = challenge
+            .fault_scenarios
+            .get(run.fault_scenario)
             .ok_or("the challenge has no such trouble")?;
         self.healthy.take_if(|healthy| healthy.world.setup().seed != run.seed);
         let healthy = self.healthy.get_or_insert_with(|| Playing::healthy(design, run.seed));
         let mut playing = healthy.clone();
-        let arrivals = playing.play_trouble(design, trouble);
-        let arrivals = arrivals.map_err(|problem| format!("the trouble {} cannot be played: {problem}", trouble.id))?;
+        let arrivals = playing.play_fault_scenario(design, fault_scenario);
+        let arrivals =
+            arrivals.map_err(|problem| format!("the trouble {} cannot be played: {problem}", fault_scenario.id))?;
         let played = FinishedRun {
             design,
             healthy,
             end: &playing,
             arrivals,
-            until_us: challenge.healthy_until_us + trouble.lasts_us,
+            until_us: challenge.healthy_until_us + fault_scenario.lasts_us,
         };
-        let demands = challenge.demands_on(run.trouble);
+        let demands = challenge.demands_on(run.fault_scenario);
         let findings =
             demands.map(|(place, demand)| played.finding(Some(place), |one| demand.limits_for(one).cloned()));
         let mut findings: Vec<Finding> = findings.collect();
         if findings.is_empty() {
-            findings.push(played.finding(None, |one| Some(challenge.laxest_limits(one, trouble.takes_down(one)))));
+            findings.push(played.finding(None, |one| {
+                Some(challenge.laxest_limits(one, fault_scenario.takes_down(one)))
+            }));
         }
         let written = |action: &Action| (action.at_us, write_action(&action.command, &design.setup.broker_ids));
         Ok(TestOutcome {
@@ -125,7 +129,7 @@ struct FinishedRun<'a> {
     end: &'a Playing,
     /// By database.
     arrivals: Vec<Arrivals>,
-    /// The end of the trouble.
+    /// The end of the fault scenario.
     until_us: Micros,
 }
 

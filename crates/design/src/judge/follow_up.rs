@@ -1,6 +1,6 @@
 //! An interviewer's follow-up questions about a design. The design provokes some, and the others are drawn by lot.
 
-use super::examination::troubles;
+use super::examination::fault_scenarios;
 use super::{Design, Examiner, Replay};
 use partitura_engine::base::Random;
 use serde::{Deserialize, Serialize};
@@ -29,15 +29,15 @@ pub struct FollowUp {
 }
 
 impl Design {
-    /// The follow-ups for this design: first its trade-offs, and then troubles that no demand names. The same `seed`
-    /// draws the same questions.
+    /// The follow-ups for this design: first its trade-offs, and then fault scenarios that no demand names. The same
+    /// `seed` draws the same questions.
     ///
     /// # Errors
     /// Those of [`Examiner::play`].
     pub fn follow_ups(&self, seed: u64) -> Result<Vec<FollowUp>, String> {
         let mut random = Random::named(seed, "follow-ups");
-        let mut undrawn = troubles(self, false);
-        // A design that reaches no database fails in the same way, whatever the trouble is.
+        let mut undrawn = fault_scenarios(self, false);
+        // A design that reaches no database fails in the same way, whatever the fault scenario is.
         if self
             .challenge
             .databases
@@ -49,9 +49,9 @@ impl Design {
         let mut examiner = Examiner::new(self.clone());
         let mut played = Vec::new();
         while played.len() < MAX_PLAYED
-            && let Some(trouble) = draw(&mut undrawn, &mut random)
+            && let Some(fault_scenario) = draw(&mut undrawn, &mut random)
         {
-            played.extend(self.what_if(trouble, &mut examiner, &mut random)?);
+            played.extend(self.what_if(fault_scenario, &mut examiner, &mut random)?);
         }
         let mut all = self.trade_offs(FOLLOW_UPS - played.len(), &mut random);
         all.extend(played);

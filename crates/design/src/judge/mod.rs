@@ -1,5 +1,5 @@
-//! The judge of a challenge. It plays a design in each trouble and on each seed, and compares what the source has sent
-//! with what has reached the databases.
+//! The judge of a challenge. It plays a design in each fault scenario and on each seed, and compares what the source
+//! has sent with what has reached the databases.
 //!
 //! An [`Examination`] hands out [`TestRun`]s, and collects their outcomes. An [`Examiner`] plays them: one in each
 //! worker of the page, or on each core of the command line.

@@ -1,4 +1,4 @@
-//! What has been too slow for the traffic of a trouble: a group, or a broker.
+//! What has been too slow for the traffic of a fault scenario: a group, or a broker.
 
 use super::Design;
 use super::hint::{Cause, Hint};
@@ -162,7 +162,7 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
 }
 
 /// Why the consumer of a partition gets more than it can handle, if it does. The rates are those of each partition
-/// since the trouble began, because chance can double those of the last seconds, which a [`Bottleneck`] has.
+/// since the fault scenario began, because chance can double those of the last seconds, which a [`Bottleneck`] has.
 fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
     let (view, setup) = (focus.view(), focus.group());
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);

@@ -1,4 +1,4 @@
-//! One run of a design: its healthy beginning, a trouble, and the wait for the last records.
+//! One run of a design: its healthy beginning, a fault scenario, and the wait for the last records.
 
 use super::Design;
 use super::arrivals::Arrivals;
@@ -10,14 +10,15 @@ use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Scope, check_nodes};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_lesson::challenge::{ChallengeTrouble, Flaw, TroubleAction, TroubleStep};
+use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, Flaw};
 use partitura_run::{Action, Plan};
 
 /// How often the run looks for consumers that have crashed, and the time between two points of a course.
 pub(super) const TICK_US: Micros = 250_000;
 /// A consumer that has crashed starts again after this time, as its supervisor would see to.
 const RESTART_US: Micros = 2_000_000;
-/// A record that has not arrived this long after the trouble counts as lost. It is more than `delivery.timeout.ms`.
+/// A record that has not arrived this long after the fault scenario counts as lost. It is more than
+/// `delivery.timeout.ms`.
 pub(super) const PATIENCE_US: Micros = 130_000_000;
 /// The run continues for this long and one write after the last record has arrived, because a repeat may follow it.
 const AFTERMATH_US: Micros = 2_000_000;
@@ -35,7 +36,7 @@ pub(super) struct Playing {
 }
 
 impl Playing {
-    /// The run up to the moment at which the troubles begin.
+    /// The run up to the moment at which the fault scenarios begin.
     pub(super) fn healthy(design: &Design, seed: u64) -> Self {
         let mut setup = design.setup.clone();
         setup.seed = seed;
@@ -84,21 +85,21 @@ impl Playing {
         (self.actions.iter()).any(|action| matches!(action.command.split().1, Command::FailurePercent(1..)))
     }
 
-    /// Plays the trouble, and then waits for its records. Returns what has reached each database.
-    pub(super) fn play_trouble(
+    /// Plays the fault scenario, and then waits for its records. Returns what has reached each database.
+    pub(super) fn play_fault_scenario(
         &mut self,
         design: &Design,
-        trouble: &ChallengeTrouble,
+        fault_scenario: &FaultScenario,
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
         let cast = Cast::new(design, &self.world, &self.deliveries);
         // All that follows an extended fault comes that much later.
         let (mut delay_us, mut extension) = (0, None);
-        for step in trouble.steps.iter().chain(&ending(design, trouble)) {
+        for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
             }
-            extension = extension.max(Some((step.at_us, Cast::extension_us(step, trouble, design))));
+            extension = extension.max(Some((step.at_us, Cast::extension_us(step, fault_scenario, design))));
             self.advance(start_us + delay_us + step.at_us);
             for command in cast.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
@@ -115,7 +116,7 @@ impl Playing {
                 }
             }
         }
-        let end_us = start_us + delay_us + trouble.lasts_us;
+        let end_us = start_us + delay_us + fault_scenario.lasts_us;
         self.advance(end_us);
         let workload = &design.setup.topics[design.source()].workload;
         if design.challenge.window_us() > 0 {
@@ -214,11 +215,11 @@ impl Playing {
     }
 }
 
-/// The steps that set back what a trouble has changed, so that it lasts no longer than it says.
-fn ending(design: &Design, trouble: &ChallengeTrouble) -> Vec<TroubleStep> {
-    let mut ending: Vec<TroubleStep> = Vec::new();
-    for step in &trouble.steps {
-        let TroubleAction::Set(setting, value) = &step.action else {
+/// The steps that set back what a fault scenario has changed, so that it lasts no longer than it says.
+fn ending(design: &Design, fault_scenario: &FaultScenario) -> Vec<FaultStep> {
+    let mut ending: Vec<FaultStep> = Vec::new();
+    for step in &fault_scenario.steps {
+        let FaultAction::Set(setting, value) = &step.action else {
             continue;
         };
         let usual = match setting.scope() {
@@ -228,10 +229,10 @@ fn ending(design: &Design, trouble: &ChallengeTrouble) -> Vec<TroubleStep> {
             Scope::Group | Scope::Run => setting.read(&design.setup),
         };
         let is_changed = *value != usual;
-        let back = TroubleStep {
-            at_us: trouble.lasts_us,
+        let back = FaultStep {
+            at_us: fault_scenario.lasts_us,
             database: step.database,
-            action: TroubleAction::Set(setting, usual),
+            action: FaultAction::Set(setting, usual),
         };
         ending.retain(|other| *other != back);
         ending.extend(is_changed.then_some(back));

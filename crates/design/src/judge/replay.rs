@@ -1,4 +1,4 @@
-//! A run of a trouble, for a person to watch.
+//! A run of a fault scenario, for a person to watch.
 
 use super::playing::TICK_US;
 use super::{Finding, FlawReport, TestOutcome};
@@ -15,10 +15,10 @@ const TRAIL_US: Micros = 2_000_000;
 /// A shorter wait is played.
 const MIN_SKIP_US: Micros = 3_000_000;
 
-/// A run of a trouble, to watch.
+/// A run of a fault scenario, to watch.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
-    /// The title of its trouble.
+    /// The title of its fault scenario.
     pub title: String,
     /// The title of the demand that it tests. `None` for a follow-up.
     pub demand: Option<String>,
@@ -33,7 +33,7 @@ pub struct Replay {
 impl Replay {
     pub(super) fn new(challenge: &Challenge, outcome: &TestOutcome, finding: &Finding) -> Self {
         Self {
-            title: challenge.troubles[outcome.run.trouble].title.clone(),
+            title: challenge.fault_scenarios[outcome.run.fault_scenario].title.clone(),
             demand: finding.demand.map(|index| challenge.demands[index].title.clone()),
             from_us: challenge.healthy_until_us - LEAD_US,
             report: finding.failure.clone(),

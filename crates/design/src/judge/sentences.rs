@@ -1,7 +1,7 @@
 //! How an engineer would present a design that has passed: the load in numbers, each choice by its name, and its
 //! trade-off.
 
-use super::examination::troubles;
+use super::examination::fault_scenarios;
 use super::words::retry_waits_in_words;
 use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
@@ -10,7 +10,7 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{GroupSetup, Setting};
 use partitura_engine::wire::Acks;
-use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed, TroubleAction};
+use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed, FaultAction};
 use partitura_words::{counted, grouped, joined, listed, time_exact};
 
 const SLOW_WRITE_US: Micros = 100_000;
@@ -53,10 +53,10 @@ impl Design {
     /// The most records a second that a demand tests. It is at least the usual rate.
     #[must_use]
     pub fn peak_rate(&self) -> u64 {
-        let tested = troubles(self, true).into_iter();
-        let steps = tested.flat_map(|trouble| &self.challenge.troubles[trouble].steps);
+        let tested = fault_scenarios(self, true).into_iter();
+        let steps = tested.flat_map(|fault_scenario| &self.challenge.fault_scenarios[fault_scenario].steps);
         let rates = steps.filter_map(|step| match &step.action {
-            TroubleAction::Set(setting, rate) if [Setting::RATE, Setting::SERVICE_RATE].contains(setting) => {
+            FaultAction::Set(setting, rate) if [Setting::RATE, Setting::SERVICE_RATE].contains(setting) => {
                 rate.parse().ok()
             }
             _ => None,

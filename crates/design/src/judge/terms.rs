@@ -7,14 +7,19 @@ use partitura_words::{capitalised, grouped, time_exact};
 /// What a demand is tested in, and its limits: `One ad goes viral: none missing, at most 3 s late.`
 #[must_use]
 pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
-    let DemandTest::Played { troubles, limits, .. } = &demand.test else {
+    let DemandTest::Played {
+        fault_scenarios,
+        limits,
+        ..
+    } = &demand.test
+    else {
         let prices = challenge.prices;
         let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);
         return format!("A broker costs {broker}, a consumer {consumer}, and a replica of a partition {replica}.");
     };
-    let has_broken = troubles
+    let has_broken = fault_scenarios
         .iter()
-        .any(|place| challenge.troubles[*place].has_broken_record());
+        .any(|place| challenge.fault_scenarios[*place].has_broken_record());
     let limit = |(flaw, limit): (&Flaw, &u64)| {
         let word = match flaw {
             Flaw::Late => return Some(format!("at most {} late", time_exact(*limit))),
@@ -30,12 +35,12 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
             _ => format!("at most {} {word}", grouped(*limit)),
         })
     };
-    let troubles: Vec<&str> = troubles
+    let fault_scenarios: Vec<&str> = fault_scenarios
         .iter()
-        .map(|place| &*challenge.troubles[*place].title)
+        .map(|place| &*challenge.fault_scenarios[*place].title)
         .collect();
     let limits: Vec<String> = limits.iter().filter_map(limit).collect();
-    format!("{}. {}.", troubles.join(". "), capitalised(&limits.join(", ")))
+    format!("{}. {}.", fault_scenarios.join(". "), capitalised(&limits.join(", ")))
 }
 
 /// What no design can change: the time for the work, the limit of a broker, and the length of faults.

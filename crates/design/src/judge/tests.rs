@@ -18,7 +18,11 @@ fn run_of(plan: &Plan, id: &str) -> TestRun {
     let challenge = plan.scenario.challenge.as_ref().unwrap();
     TestRun {
         seed: challenge.seeds[1],
-        trouble: challenge.troubles.iter().position(|trouble| trouble.id == id).unwrap(),
+        fault_scenario: challenge
+            .fault_scenarios
+            .iter()
+            .position(|fault_scenario| fault_scenario.id == id)
+            .unwrap(),
     }
 }
 
@@ -85,11 +89,11 @@ fn two_examiners_get_each_run_once_and_seldom_change_their_seed() {
         changes += usize::from(seeds[runs.len() % 2].replace(run.seed) != Some(run.seed));
         runs.push(run);
     }
-    let troubles = examination.runs() / 5;
-    let mut first: Vec<usize> = runs[..=troubles].iter().map(|run| run.trouble).collect();
+    let fault_scenarios = examination.runs() / 5;
+    let mut first: Vec<usize> = runs[..=fault_scenarios].iter().map(|run| run.fault_scenario).collect();
     first.sort_unstable();
     first.dedup();
-    assert_eq!(first.len(), troubles, "each trouble is tried early");
+    assert_eq!(first.len(), fault_scenarios, "each trouble is tried early");
     runs.sort_unstable();
     runs.dedup();
     assert_eq!((runs.len(), changes), (examination.runs(), 6));
@@ -114,7 +118,7 @@ fn retry_topics_and_their_consumers_have_a_price() {
     );
 }
 
-/// The flaw that a run of a trouble has, and its cause.
+/// The flaw that a run of a fault scenario has, and its cause.
 fn failure_in(plan: &Plan, run: TestRun) -> Option<(Flaw, String)> {
     let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
     let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
@@ -211,7 +215,7 @@ fn a_real_kafka_does_not_get_the_short_times_of_a_challenge() {
 }
 
 #[test]
-fn failures_end_with_their_trouble() {
+fn failures_end_with_their_fault_scenario() {
     let plan = plan(PLAIN);
     let outcome = Examiner::new(Design::new(&plan).unwrap()).play(run_of(&plan, "flaky"));
     let actions = outcome.unwrap().actions;

@@ -86,10 +86,14 @@ impl Examination {
         let demands = self.design.challenge.demands.iter().enumerate();
         let verdicts = demands.map(|(place, demand)| match &demand.test {
             DemandTest::Cost(most) => self.on_cost(*most),
-            DemandTest::Played { troubles, .. } => {
+            DemandTest::Played { fault_scenarios, .. } => {
                 let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(place);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
-                on_runs(&self.design.challenge, &findings, troubles.len() * self.seeds.len())
+                on_runs(
+                    &self.design.challenge,
+                    &findings,
+                    fault_scenarios.len() * self.seeds.len(),
+                )
             }
         });
         verdicts.collect()
@@ -108,7 +112,7 @@ impl Examination {
         let challenge = &self.design.challenge;
         let findings = self.findings().filter(|(_, finding)| finding.demand.is_none());
         let verdicts = findings.map(|own| {
-            let title = challenge.troubles[own.0.run.trouble].title.as_str();
+            let title = challenge.fault_scenarios[own.0.run.fault_scenario].title.as_str();
             (title, on_runs(challenge, &[own], 1))
         });
         verdicts.collect()

@@ -1,4 +1,4 @@
-//! A follow-up about a trouble that no demand names. A run of the design gives its answer.
+//! A follow-up about a fault scenario that no demand names. A run of the design gives its answer.
 
 use super::follow_up::draw;
 use super::terms::capacity_terms;
@@ -7,13 +7,13 @@ use super::{Design, Examiner, Finding, FlawReport, FollowUp, Hint, Replay, TestR
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::trace::DeliveryOutcome;
 use partitura_engine::wire::Acks;
-use partitura_lesson::challenge::{ChallengeTrouble, Flaw};
+use partitura_lesson::challenge::{FaultScenario, Flaw};
 use partitura_words::{counted, listed, time_exact};
 
 const CHOICES: usize = 4;
 
-/// The worst that a trouble does to the records. A verdict counts the last four as missing, but an engineer tells them
-/// apart.
+/// The worst that a fault scenario does to the records. A verdict counts the last four as missing, but an engineer
+/// tells them apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Effect {
     None,
@@ -44,46 +44,46 @@ impl Effect {
 }
 
 impl Design {
-    /// Plays the trouble with that index. `None` if its answer is too close to call.
+    /// Plays the fault scenario with that index. `None` if its answer is too close to call.
     pub(super) fn what_if(
         &self,
         index: usize,
         examiner: &mut Examiner,
         random: &mut Random,
     ) -> Result<Option<FollowUp>, String> {
-        let (challenge, trouble) = (&self.challenge, &self.challenge.troubles[index]);
+        let (challenge, fault_scenario) = (&self.challenge, &self.challenge.fault_scenarios[index]);
         // Without acks=all, chance decides whether a fault loses a record. A question about the trade-off covers that.
-        if trouble.has_faults() && self.acks(self.weakest_topic()) != Acks::All {
+        if fault_scenario.has_faults() && self.acks(self.weakest_topic()) != Acks::All {
             return Ok(None);
         }
         let outcome = examiner.play(TestRun {
             seed: challenge.seeds[0],
-            trouble: index,
+            fault_scenario: index,
         })?;
         let finding = &outcome.findings[0];
-        if self.is_close(trouble, finding) {
+        if self.is_close(fault_scenario, finding) {
             return Ok(None);
         }
         let report = finding.failure.as_ref();
         let verdict = on_runs(challenge, &[(&outcome, finding)], 1);
-        let is_load = !trouble.has_faults() && !self.is_outage(trouble);
+        let is_load = !fault_scenario.has_faults() && !self.is_outage(fault_scenario);
         let effect = match report {
             // The run ends before the consumers have worked off their lag.
             Some(report) if report.still_waits && is_load => Effect::Flaw(Flaw::Late),
             Some(report) => Effect::of(report),
             None => Effect::None,
         };
-        let effects = self.choices(trouble, effect, random);
+        let effects = self.choices(fault_scenario, effect, random);
         Ok(Some(FollowUp {
             question: format!(
                 "{}. What is the worst that happens to the {}s?",
-                trouble.title, challenge.record
+                fault_scenario.title, challenge.record
             ),
-            facts: self.facts(trouble),
-            choices: effects.iter().map(|one| self.choice(*one, trouble)).collect(),
+            facts: self.facts(fault_scenario),
+            choices: effects.iter().map(|one| self.choice(*one, fault_scenario)).collect(),
             right: effects.iter().take_while(|one| **one != effect).count(),
             explanation: match effect {
-                Effect::None => why_it_survives(trouble).to_owned(),
+                Effect::None => why_it_survives(fault_scenario).to_owned(),
                 Effect::Lost => format!("{} What only those disks had is lost for good.", verdict.sentence()),
                 Effect::Refused => format!("{} That costs availability, and not durability.", verdict.sentence()),
                 _ => verdict.sentence(),
@@ -93,23 +93,23 @@ impl Design {
         }))
     }
 
-    /// The latency that each database allows in a trouble, with its name.
-    fn latency_limits(&self, trouble: &ChallengeTrouble) -> Vec<(Micros, &str)> {
+    /// The latency that each database allows in a fault scenario, with its name.
+    fn latency_limits(&self, fault_scenario: &FaultScenario) -> Vec<(Micros, &str)> {
         let databases = self.challenge.databases.iter().enumerate();
         let limits = databases.filter_map(|(index, database)| {
-            let limits = self.challenge.laxest_limits(index, trouble.takes_down(index));
+            let limits = self.challenge.laxest_limits(index, fault_scenario.takes_down(index));
             Some((*limits.get(&Flaw::Late)?, database.name.as_str()))
         });
         limits.collect()
     }
 
     /// Whether the latency is within a factor of two of its limit. Nobody can tell that without a run.
-    fn is_close(&self, trouble: &ChallengeTrouble, finding: &Finding) -> bool {
+    fn is_close(&self, fault_scenario: &FaultScenario, finding: &Finding) -> bool {
         match &finding.failure {
             Some(report) => report.flaw == Flaw::Late && report.amount < 2 * report.limit,
             None => {
                 let slowest = finding.amounts.iter().find(|(flaw, _)| *flaw == Flaw::Late);
-                let laxest = self.latency_limits(trouble).into_iter().max();
+                let laxest = self.latency_limits(fault_scenario).into_iter().max();
                 slowest
                     .zip(laxest)
                     .is_some_and(|((_, took_us), (limit_us, _))| 2 * took_us > limit_us)
@@ -117,23 +117,23 @@ impl Design {
         }
     }
 
-    fn is_outage(&self, trouble: &ChallengeTrouble) -> bool {
-        (0..self.challenge.databases.len()).any(|database| trouble.takes_down(database))
+    fn is_outage(&self, fault_scenario: &FaultScenario) -> bool {
+        (0..self.challenge.databases.len()).any(|database| fault_scenario.takes_down(database))
     }
 
     /// What the answer depends on.
-    fn facts(&self, trouble: &ChallengeTrouble) -> Vec<String> {
-        let limits = self.latency_limits(trouble).into_iter();
+    fn facts(&self, fault_scenario: &FaultScenario) -> Vec<String> {
+        let limits = self.latency_limits(fault_scenario).into_iter();
         let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
-        let mut facts = self.facts_of_the_design(trouble);
-        if !limits.is_empty() && !self.is_outage(trouble) {
+        let mut facts = self.facts_of_the_design(fault_scenario);
+        if !limits.is_empty() && !self.is_outage(fault_scenario) {
             facts.push(format!("The limit on latency is {limits}."));
         }
         facts
     }
 
-    fn facts_of_the_design(&self, trouble: &ChallengeTrouble) -> Vec<String> {
-        if trouble.has_faults() {
+    fn facts_of_the_design(&self, fault_scenario: &FaultScenario) -> Vec<String> {
+        if fault_scenario.has_faults() {
             let index = self.weakest_topic();
             let topic = &self.setup.topics[index];
             let acks = match self.acks(index) {
@@ -153,10 +153,10 @@ impl Design {
                  loses its disk, and does not come back. A failover takes about 9 s."
                     .to_owned(),
             ]
-        } else if self.is_outage(trouble) {
+        } else if self.is_outage(fault_scenario) {
             vec![format!("Your design says: “{}”", self.failures())]
         } else {
-            let lasts = format!("It lasts {}.", time_exact(trouble.lasts_us));
+            let lasts = format!("It lasts {}.", time_exact(fault_scenario.lasts_us));
             let design = format!("Your design says: “{} {} {}”", self.load(), self.work(), self.key());
             [lasts, design]
                 .into_iter()
@@ -166,12 +166,12 @@ impl Design {
     }
 
     /// The right effect and three others, the mildest first. Those that an engineer weighs are always among them.
-    fn choices(&self, trouble: &ChallengeTrouble, right: Effect, random: &mut Random) -> Vec<Effect> {
+    fn choices(&self, fault_scenario: &FaultScenario, right: Effect, random: &mut Random) -> Vec<Effect> {
         let late = Effect::Flaw(Flaw::Late);
-        let mut chosen = match (trouble.has_faults(), self.is_outage(trouble)) {
+        let mut chosen = match (fault_scenario.has_faults(), self.is_outage(fault_scenario)) {
             (true, _) => vec![Effect::None, Effect::Refused, Effect::Lost],
             (false, true) => vec![Effect::None, Effect::GivenUp, Effect::Lost],
-            (false, false) if self.latency_limits(trouble).is_empty() => vec![Effect::None, Effect::Lost],
+            (false, false) if self.latency_limits(fault_scenario).is_empty() => vec![Effect::None, Effect::Lost],
             (false, false) => vec![Effect::None, late, Effect::Lost],
         };
         if !chosen.contains(&right) {
@@ -182,7 +182,7 @@ impl Design {
             let mut databases = 0..self.challenge.databases.len();
             databases.all(|index| {
                 self.challenge
-                    .laxest_limits(index, trouble.takes_down(index))
+                    .laxest_limits(index, fault_scenario.takes_down(index))
                     .contains_key(flaw)
             })
         };
@@ -200,9 +200,9 @@ impl Design {
         all.filter(|effect| chosen.contains(effect)).collect()
     }
 
-    fn choice(&self, effect: Effect, trouble: &ChallengeTrouble) -> String {
+    fn choice(&self, effect: Effect, fault_scenario: &FaultScenario) -> String {
         match effect {
-            Effect::None if self.is_outage(trouble) => "They wait in the topic, and then all arrive",
+            Effect::None if self.is_outage(fault_scenario) => "They wait in the topic, and then all arrive",
             Effect::None => "All arrive in time",
             Effect::Flaw(Flaw::Late) => "All arrive, but some too late",
             Effect::Flaw(Flaw::Discarded) => "A poison pill is thrown away",
@@ -218,8 +218,8 @@ impl Design {
     }
 }
 
-fn why_it_survives(trouble: &ChallengeTrouble) -> &'static str {
-    match trouble.has_faults() {
+fn why_it_survives(fault_scenario: &FaultScenario) -> &'static str {
+    match fault_scenario.has_faults() {
         true => "Another replica becomes the leader, and the producers retry what was not acknowledged.",
         false => "The topic buffers what the consumers cannot take, as consumer lag. They catch up afterwards.",
     }

@@ -3,7 +3,7 @@
 use crate::plan_of;
 use partitura_design::judge::{Design, demand_terms};
 use partitura_engine::setup::Setting;
-use partitura_lesson::challenge::{Challenge, ChallengeTrouble, Demand, DemandTest, Flaw, TroubleAction};
+use partitura_lesson::challenge::{Challenge, Demand, DemandTest, FaultAction, FaultScenario, Flaw};
 use partitura_words::{grouped, joined};
 use serde::{Deserialize, Serialize};
 
@@ -52,23 +52,32 @@ impl Clarification {
     /// Whether the answer to it states that demand.
     #[must_use]
     pub fn uncovers(self, demand: &Demand, challenge: &Challenge) -> bool {
-        let DemandTest::Played { troubles, limits, .. } = &demand.test else {
+        let DemandTest::Played {
+            fault_scenarios,
+            limits,
+            ..
+        } = &demand.test
+        else {
             return self == Self::Budget;
         };
-        let any = |is: &dyn Fn(&ChallengeTrouble) -> bool| troubles.iter().any(|index| is(&challenge.troubles[*index]));
+        let any = |is: &dyn Fn(&FaultScenario) -> bool| {
+            fault_scenarios
+                .iter()
+                .any(|index| is(&challenge.fault_scenarios[*index]))
+        };
         let sets = |settings: &[&Setting]| {
-            let is_set = |action: &_| matches!(action, TroubleAction::Set(setting, _) if settings.contains(setting));
-            any(&|trouble| trouble.steps.iter().any(|step| is_set(&step.action)))
+            let is_set = |action: &_| matches!(action, FaultAction::Set(setting, _) if settings.contains(setting));
+            any(&|fault_scenario| fault_scenario.steps.iter().any(|step| is_set(&step.action)))
         };
         let is_outage = sets(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
         let is_peak = sets(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
-        let is_poison_pill = any(&ChallengeTrouble::has_broken_record);
+        let is_poison_pill = any(&FaultScenario::has_broken_record);
         let limits_any = |flaws: &[Flaw]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
             // After an outage or a poison pill, the time is only a part of the demand.
             Self::Latency => limits_any(&[Flaw::Late]) && (is_peak || !is_outage && !is_poison_pill),
-            Self::Durability => any(&ChallengeTrouble::has_faults) && !limits_any(&[Flaw::Twice, Flaw::Late]),
+            Self::Durability => any(&FaultScenario::has_faults) && !limits_any(&[Flaw::Twice, Flaw::Late]),
             Self::Duplicates => limits_any(&[Flaw::Twice]) && !is_outage,
             Self::Ordering => limits_any(&[Flaw::OutOfOrder]),
             Self::Outage => is_outage,

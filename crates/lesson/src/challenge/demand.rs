@@ -1,4 +1,4 @@
-//! A demand of a challenge: what must hold, in figures, and in which troubles.
+//! A demand of a challenge: what must hold, in figures, and in which fault scenarios.
 
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};
@@ -72,10 +72,10 @@ pub struct Demand {
 pub enum DemandTest {
     /// The design costs at most this much.
     Cost(u64),
-    /// It holds in each run of some troubles.
+    /// It holds in each run of some fault scenarios.
     Played {
-        /// Places among the troubles of the challenge. Never empty.
-        troubles: Vec<usize>,
+        /// Places among the fault scenarios of the challenge. Never empty.
+        fault_scenarios: Vec<usize>,
         /// The place of the database that it is about; `None` for all.
         database: Option<usize>,
         /// They always limit [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`]. So a design that does nothing
@@ -85,12 +85,12 @@ pub enum DemandTest {
 }
 
 impl Demand {
-    /// The places of the troubles that test it.
+    /// The places of the fault scenarios that test it.
     #[must_use]
-    pub fn troubles(&self) -> &[usize] {
+    pub fn fault_scenarios(&self) -> &[usize] {
         match &self.test {
             DemandTest::Cost(_) => &[],
-            DemandTest::Played { troubles, .. } => troubles,
+            DemandTest::Played { fault_scenarios, .. } => fault_scenarios,
         }
     }
 
@@ -106,7 +106,7 @@ impl Demand {
 
 /// The names that a demand can use.
 pub(super) struct Names<'n> {
-    pub(super) troubles: &'n [&'n str],
+    pub(super) fault_scenarios: &'n [&'n str],
     pub(super) databases: &'n [&'n str],
 }
 
@@ -139,11 +139,11 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
         }
         return faults.take(cost.integer(1..=1_000_000_000)).map(DemandTest::Cost);
     }
-    let troubles = table.read("troubles", faults, |value| match value.list()?.as_slice() {
+    let fault_scenarios = table.read("troubles", faults, |value| match value.list()?.as_slice() {
         [] => Err(value.error("troubles must name at least one trouble".to_owned())),
         list => list
             .iter()
-            .map(|one| place_of(one, "trouble", names.troubles))
+            .map(|one| place_of(one, "trouble", names.fault_scenarios))
             .collect(),
     });
     let database = table.read_if_there("database", faults, |name| place_of(name, "database", names.databases));
@@ -156,7 +156,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
         limits.extend(limit?.map(|limit| (flaw, limit)));
     }
     Ok(DemandTest::Played {
-        troubles: troubles?,
+        fault_scenarios: fault_scenarios?,
         database: database?,
         limits,
     })

@@ -1,4 +1,4 @@
-//! Challenges: a task for a design, with a workload, demands in figures, and the troubles that test them.
+//! Challenges: a task for a design, with a workload, demands in figures, and the fault scenarios that test them.
 //!
 //! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
 //! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge` plays
@@ -7,18 +7,18 @@
 mod built_in;
 mod demand;
 mod design_file;
+mod fault_scenario;
 mod given;
 mod read;
 #[cfg(test)]
 mod tests;
-mod trouble;
 
 pub use built_in::CHALLENGES;
 pub(crate) use built_in::built_in;
 pub use demand::{Demand, DemandTest, Flaw, FlawLimits};
 pub use design_file::challenge_of_design;
+pub use fault_scenario::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
 pub(crate) use read::read;
-pub use trouble::{BROKEN_KEY, ChallengeTrouble, TroubleAction, TroubleRole, TroubleStep};
 
 use crate::practice::Level;
 use partitura_engine::base::Micros;
@@ -41,14 +41,14 @@ pub struct Challenge {
     pub prices: Prices,
     /// The cost of the cheapest design that is known to pass without an objection.
     pub best_cost: u64,
-    /// Each trouble is played on each of these. There are at least five.
+    /// Each fault scenario is played on each of these. There are at least five.
     pub seeds: Vec<u64>,
-    /// When the troubles begin. Until then all runs of a seed are the same.
+    /// When the fault scenarios begin. Until then all runs of a seed are the same.
     pub healthy_until_us: Micros,
     /// Where the records have to arrive. There is at least one.
     pub databases: Vec<ChallengeDatabase>,
-    /// A trouble that no demand names is a follow-up question for a design that passes.
-    pub troubles: Vec<ChallengeTrouble>,
+    /// A fault scenario that no demand names is a follow-up question for a design that passes.
+    pub fault_scenarios: Vec<FaultScenario>,
     /// Four to eight.
     pub demands: Vec<Demand>,
     /// The first topic of the file. Its producers and their workload stay as they are.
@@ -107,10 +107,10 @@ impl Challenge {
         self.databases.iter().find(|database| database.name == name)
     }
 
-    /// The demands that a trouble tests, with their places.
-    pub fn demands_on(&self, trouble: usize) -> impl Iterator<Item = (usize, &Demand)> {
+    /// The demands that a fault scenario tests, with their places.
+    pub fn demands_on(&self, fault_scenario: usize) -> impl Iterator<Item = (usize, &Demand)> {
         let all = self.demands.iter().enumerate();
-        all.filter(move |(_, demand)| demand.troubles().contains(&trouble))
+        all.filter(move |(_, demand)| demand.fault_scenarios().contains(&fault_scenario))
     }
 
     /// For each flaw that a demand limits in the database at that place, the highest such limit. A follow-up question
@@ -120,9 +120,9 @@ impl Challenge {
         let mut laxest = FlawLimits::new();
         for demand in &self.demands {
             let is_for_outage = demand
-                .troubles()
+                .fault_scenarios()
                 .iter()
-                .all(|place| self.troubles[*place].takes_down(database));
+                .all(|place| self.fault_scenarios[*place].takes_down(database));
             for (flaw, limit) in demand.limits_for(database).into_iter().flatten() {
                 let is_meant = in_outage || !is_for_outage;
                 if *flaw != Flaw::Late || is_meant && !in_outage {

@@ -1,7 +1,7 @@
 //! Reads the table `[challenge]`.
 
 use super::demand::{self, Names};
-use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, trouble};
+use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, fault_scenario};
 use crate::Glossary;
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};
@@ -50,20 +50,20 @@ pub(crate) fn read(
         _ => Err(healthy.error("healthy must be 1 to 60 seconds".to_owned())),
     });
 
-    let [databases, troubles, demands] = [
+    let [databases, fault_scenarios, demands] = [
         ("database", "a database", 1..=4),
         ("trouble", "a trouble", 1..=12),
         ("demand", "a demand", 4..=8),
     ]
     .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
-    let (databases, troubles, demands) = (databases?, troubles?, demands?);
+    let (databases, fault_scenarios, demands) = (databases?, fault_scenarios?, demands?);
     let names = Names {
-        troubles: &names_in(&troubles, "id", faults),
+        fault_scenarios: &names_in(&fault_scenarios, "id", faults),
         databases: &names_in(&databases, "name", faults),
     };
     let databases = faults.each(databases, read_database);
-    let troubles = faults.each(troubles, |one, faults| {
-        trouble::read(one, names.databases, setup, faults)
+    let fault_scenarios = faults.each(fault_scenarios, |one, faults| {
+        fault_scenario::read(one, names.databases, setup, faults)
     });
     let demands = faults.each(demands, |one, faults| demand::read(one, &names, glossary, faults));
     let challenge = Challenge {
@@ -77,11 +77,15 @@ pub(crate) fn read(
         seeds: (0..seeds?.unwrap_or(5)).map(|n| setup.seed.wrapping_add(n)).collect(),
         healthy_until_us: healthy_until_us?,
         databases: databases?,
-        troubles: troubles?,
+        fault_scenarios: fault_scenarios?,
         demands: demands?,
         source: source?,
     };
-    if challenge.demands.iter().all(|demand| demand.troubles().is_empty()) {
+    if challenge
+        .demands
+        .iter()
+        .all(|demand| demand.fault_scenarios().is_empty())
+    {
         let message = "a challenge needs a demand with troubles, or a design that does nothing would pass";
         return Err(faults.add(value.name_error(message.to_owned())));
     }

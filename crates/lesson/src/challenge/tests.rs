@@ -40,9 +40,9 @@ fn each_database_has_an_outage_among_the_demands() {
                 .demands
                 .iter()
                 .filter(|demand| demand.limits_for(place).is_some());
-            let mut troubles = demands.flat_map(Demand::troubles);
+            let mut fault_scenarios = demands.flat_map(Demand::fault_scenarios);
             assert!(
-                troubles.any(|one| challenge.troubles[*one].takes_down(place)),
+                fault_scenarios.any(|one| challenge.fault_scenarios[*one].takes_down(place)),
                 "{id}, database {place}"
             );
         }

@@ -62,9 +62,9 @@ impl Impairment {
     }
 
     fn befall(&self, link: &mut Link) {
-        let trouble = link.trouble();
-        trouble.delay_us = self.delay_us;
-        trouble.loss_permille = self.loss_permille;
+        let faults = link.faults();
+        faults.delay_us = self.delay_us;
+        faults.loss_permille = self.loss_permille;
     }
 }
 
@@ -81,7 +81,7 @@ impl Faults {
 
     pub(super) fn befall(&self, from: NodeId, to: NodeId, link: &mut Link) {
         if self.is_cut(from, to) {
-            link.trouble().is_cut = true;
+            link.faults().is_cut = true;
         }
         for impairment in self
             .impairments
@@ -104,7 +104,7 @@ impl Network {
         }
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if cut.befalls(*from, *to) && !parameters.is_within(*from, *to) {
-                link.trouble().is_cut = true;
+                link.faults().is_cut = true;
             }
         }
     }
@@ -128,10 +128,10 @@ impl Network {
         faults.cuts.clear();
         faults.impairments.clear();
         let mut released = Vec::new();
-        for (Direction { from, to, .. }, link) in self.links.iter_mut().filter(|(_, link)| link.trouble.is_some()) {
+        for (Direction { from, to, .. }, link) in self.links.iter_mut().filter(|(_, link)| link.faults.is_some()) {
             if faults.is_cut(*from, *to) {
-                let trouble = link.trouble();
-                (trouble.delay_us, trouble.loss_permille) = (0, 0);
+                let faults = link.faults();
+                (faults.delay_us, faults.loss_permille) = (0, 0);
             } else {
                 released.extend(link.heal(now));
             }
@@ -151,9 +151,9 @@ impl Network {
         }
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if crosses(machine, *from, *to) {
-                link.trouble().is_cut = true;
+                link.faults().is_cut = true;
                 if machine.contains(*from) {
-                    link.trouble().keep_only_disconnects();
+                    link.faults().keep_only_disconnects();
                 }
             }
         }

@@ -31,12 +31,12 @@ pub(crate) struct Link {
     /// Size of all messages that have travelled over it.
     pub(crate) carried_bytes: u64,
     /// Current faults of the link; `None` for a healthy link.
-    pub(crate) trouble: Option<Box<Trouble>>,
+    pub(crate) faults: Option<Box<LinkFaults>>,
 }
 
 /// The faults of a link.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Trouble {
+pub(crate) struct LinkFaults {
     /// No message gets through.
     pub(crate) is_cut: bool,
     /// Delay added to each message.
@@ -141,7 +141,7 @@ impl Link {
             stale: Channels::default(),
             closed: [0; 4],
             carried_bytes: 0,
-            trouble: None,
+            faults: None,
         }
     }
 
@@ -153,8 +153,8 @@ impl Link {
         self.free_at = self.free_at.max(now) + on_the_line;
         let jitter = self.random.below_u64(config.jitter_us + 1);
         let mut arrival = self.free_at + config.latency_us + jitter;
-        if let Some(trouble) = &self.trouble {
-            arrival += trouble.detour(&mut self.random);
+        if let Some(faults) = &self.faults {
+            arrival += faults.detour(&mut self.random);
         }
         self.last_arrival = arrival.max(self.last_arrival);
         self.last_arrival
@@ -187,17 +187,17 @@ impl Link {
     }
 
     pub(crate) fn is_cut(&self) -> bool {
-        self.trouble.as_ref().is_some_and(|trouble| trouble.is_cut)
+        self.faults.as_ref().is_some_and(|faults| faults.is_cut)
     }
 
-    pub(crate) fn trouble(&mut self) -> &mut Trouble {
-        self.trouble.get_or_insert_default()
+    pub(crate) fn faults(&mut self) -> &mut LinkFaults {
+        self.faults.get_or_insert_default()
     }
 
     /// Ends the faults. Returns the held messages in order, with their arrival times: TCP retransmits some time after
     /// the link works again.
     pub(crate) fn heal(&mut self, now: Micros) -> Vec<(Micros, Parcel)> {
-        let held = self.trouble.take().map_or_else(VecDeque::new, |trouble| trouble.held);
+        let held = self.faults.take().map_or_else(VecDeque::new, |faults| faults.held);
         if !held.is_empty() {
             self.free_at = self.free_at.max(now) + self.random.below_u64(RETRANSMISSION_US + 1);
         }
@@ -209,7 +209,7 @@ impl Link {
     }
 }
 
-impl Trouble {
+impl LinkFaults {
     /// Extra delay of a message because of these faults.
     fn detour(&self, random: &mut Random) -> Micros {
         let mut detour = self.delay_us;

@@ -97,7 +97,7 @@ impl Network {
 
     /// Holds a message that was sent into a cut, or was already in flight there.
     pub(super) fn hold(&mut self, parcel: Parcel) {
-        self.link(parcel.from, parcel.to).trouble().hold(parcel);
+        self.link(parcel.from, parcel.to).faults().hold(parcel);
     }
 
     /// Holds a message that a live node sends into a cut. A disconnect on a connection that the other side has never
@@ -107,7 +107,7 @@ impl Network {
     pub(super) fn hold_or_give_up(&mut self, parcel: Parcel) {
         let (from, to) = (parcel.from, parcel.to);
         if let Message::Disconnect(channel) = parcel.message
-            && !self.link(from, to).trouble().give_up(channel)
+            && !self.link(from, to).faults().give_up(channel)
         {
             self.link(to, from).know_closed(channel);
         } else {
@@ -127,8 +127,8 @@ impl Network {
                 told.extend(link.open.iter().map(|channel| (*from, channel)));
                 link.stale.add_all(link.open);
                 link.open = Channels::default();
-                if let Some(trouble) = &mut link.trouble {
-                    trouble.drop_held();
+                if let Some(faults) = &mut link.faults {
+                    faults.drop_held();
                 }
             }
         }
@@ -159,8 +159,8 @@ impl Network {
         let back = self.link(to, from);
         back.know_closed(channel);
         back.stale.remove(channel);
-        if let Some(trouble) = &mut back.trouble {
-            trouble.drop_responses(channel);
+        if let Some(faults) = &mut back.faults {
+            faults.drop_responses(channel);
         }
     }
 

@@ -1,4 +1,4 @@
-//! A trouble of a challenge. It is written before the design is known, so it names roles, and no nodes.
+//! A fault scenario of a challenge. It is written before the design is known, so it names roles, and no nodes.
 
 use super::demand::place_of;
 use crate::file::error::FieldResult;
@@ -12,10 +12,10 @@ use tiny_sort::stable::sort_by_key;
 
 /// A key that no record has. A rule for poison pills names it, which marks a run with a broken record.
 pub const BROKEN_KEY: &str = "broken";
-/// A longer trouble would keep the candidate waiting.
+/// A longer fault scenario would keep the candidate waiting.
 const LONGEST_US: Micros = 600_000_000;
 const MAX_STEPS: usize = 50;
-/// The settings that a trouble can change. The others belong to the design.
+/// The settings that a fault scenario can change. The others belong to the design.
 const SETTINGS: [&Setting; 5] = [
     Setting::RATE,
     Setting::KEYS,
@@ -24,9 +24,9 @@ const SETTINGS: [&Setting; 5] = [
     Setting::DOWNSTREAM,
 ];
 
-/// A trouble.
+/// A fault scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ChallengeTrouble {
+pub struct FaultScenario {
     /// Its name in the demands.
     pub id: String,
     /// What happens: `A broker dies`.
@@ -34,45 +34,45 @@ pub struct ChallengeTrouble {
     /// The records that are sent until this time after its beginning are judged.
     pub lasts_us: Micros,
     /// By time.
-    pub steps: Vec<TroubleStep>,
+    pub steps: Vec<FaultStep>,
 }
 
-impl ChallengeTrouble {
+impl FaultScenario {
     /// Whether it has an outage of the database at that place.
     #[must_use]
     pub fn takes_down(&self, database: usize) -> bool {
-        let down = TroubleAction::Set(Setting::DOWNSTREAM, "down".to_owned());
+        let down = FaultAction::Set(Setting::DOWNSTREAM, "down".to_owned());
         (self.steps.iter()).any(|step| step.action == down && step.database.is_none_or(|own| own == database))
     }
 
     /// Whether it has an action on a node, such as the crash of a broker.
     #[must_use]
     pub fn has_faults(&self) -> bool {
-        (self.steps.iter()).any(|step| matches!(step.action, TroubleAction::Do(_)))
+        (self.steps.iter()).any(|step| matches!(step.action, FaultAction::Do(_)))
     }
 
     /// Whether it sends a broken record.
     #[must_use]
     pub fn has_broken_record(&self) -> bool {
-        self.steps.iter().any(|step| step.action == TroubleAction::BrokenRecord)
+        self.steps.iter().any(|step| step.action == FaultAction::BrokenRecord)
     }
 }
 
-/// Something that happens in a trouble.
+/// Something that happens in a fault scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TroubleStep {
-    /// The time after the trouble's beginning.
+pub struct FaultStep {
+    /// The time after the fault scenario's beginning.
     pub at_us: Micros,
     /// The place of the database whose group it is for; `None` for all groups that it can be for.
     pub database: Option<usize>,
     /// What happens.
-    pub action: TroubleAction,
+    pub action: FaultAction,
 }
 
 /// What a step does.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum TroubleAction {
-    /// An action as in a script, in which a [`TroubleRole`] stands for nodes.
+pub enum FaultAction {
+    /// An action as in a script, in which a [`FaultRole`] stands for nodes.
     Do(String),
     /// A live setting of the workload, or of the groups that write a database.
     Set(&'static Setting, String),
@@ -82,8 +82,8 @@ pub enum TroubleAction {
 
 /// A word of an action that stands for nodes of the design.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TroubleRole {
-    /// The broker that leads the busiest partition of the least safe topic, when the trouble begins.
+pub enum FaultRole {
+    /// The broker that leads the busiest partition of the least safe topic, when the fault scenario begins.
     Leader,
     /// The other brokers with a copy of that partition.
     Followers,
@@ -93,7 +93,7 @@ pub enum TroubleRole {
     Consumer,
 }
 
-impl TroubleRole {
+impl FaultRole {
     fn named(word: &str) -> Option<Self> {
         match word {
             "leader" => Some(Self::Leader),
@@ -131,7 +131,7 @@ pub(super) fn read(
     databases: &[&str],
     setup: &Setup,
     faults: &mut Faults,
-) -> Result<ChallengeTrouble, Told> {
+) -> Result<FaultScenario, Told> {
     table.only(&["id", "title", "lasts", "actions"], faults);
     let [id, title] = ["id", "title"].map(|name| table.read(name, faults, |text| text.line().map(str::to_owned)));
     let lasts_us = table.read("lasts", faults, |lasts| match lasts.seconds()? {
@@ -148,7 +148,7 @@ pub(super) fn read(
     });
     let mut steps = steps?.concat();
     sort_by_key(&mut steps, |step| step.at_us);
-    Ok(ChallengeTrouble {
+    Ok(FaultScenario {
         id: id?,
         title: title?,
         lasts_us: lasts_us?,
@@ -161,7 +161,7 @@ fn read_steps(
     (databases, setup): (&[&str], &Setup),
     until_us: Micros,
     faults: &mut Faults,
-) -> Result<Vec<TroubleStep>, Told> {
+) -> Result<Vec<FaultStep>, Told> {
     table.only(&["at", "do", "set", "database"], faults);
     let at_us = table.read("at", faults, |at| match at.seconds()? {
         at_us if at_us > until_us => Err(at.error("at must not be later than lasts".to_owned())),
@@ -177,7 +177,7 @@ fn read_steps(
         return Err(faults.add(table.place().error("an action needs \"do\" or \"set\"".to_owned())));
     }
     let (at_us, database) = (at_us?, database?);
-    let step = |action| TroubleStep {
+    let step = |action| FaultStep {
         at_us,
         database,
         action,
@@ -185,27 +185,27 @@ fn read_steps(
     Ok(actions.into_iter().map(step).collect())
 }
 
-fn read_action(value: &Value) -> FieldResult<TroubleAction> {
+fn read_action(value: &Value) -> FieldResult<FaultAction> {
     let text = value.line()?;
     if text == "broken-record" {
-        return Ok(TroubleAction::BrokenRecord);
+        return Ok(FaultAction::BrokenRecord);
     }
     let examples = |role| match role {
-        TroubleRole::Leader => vec![NodeId::Broker(1)],
-        TroubleRole::Follower => vec![NodeId::Broker(2)],
-        TroubleRole::Followers => vec![NodeId::Broker(2), NodeId::Broker(3)],
-        TroubleRole::Consumer => vec![NodeId::Consumer(1)],
+        FaultRole::Leader => vec![NodeId::Broker(1)],
+        FaultRole::Follower => vec![NodeId::Broker(2)],
+        FaultRole::Followers => vec![NodeId::Broker(2), NodeId::Broker(3)],
+        FaultRole::Consumer => vec![NodeId::Consumer(1)],
     };
-    let command = TroubleRole::fill(text, examples).map_err(|message| value.error(message))?;
+    let command = FaultRole::fill(text, examples).map_err(|message| value.error(message))?;
     let is_of_design = |command: &Command| command.split().0.is_some() || command.fact().scope() != Scope::Run;
     if command.as_ref().is_some_and(is_of_design) {
         let message = "a trouble cannot know the topics and groups of a design: use set, or an action on a role";
         return Err(value.error(message.to_owned()));
     }
-    Ok(TroubleAction::Do(text.to_owned()))
+    Ok(FaultAction::Do(text.to_owned()))
 }
 
-fn read_setting(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
+fn read_setting(value: &Value, setup: &Setup) -> FieldResult<FaultAction> {
     let setting = named(value)?.setting;
     if !SETTINGS.iter().any(|own| own.name == value.name()) {
         return Err(value.name_error(format!(
@@ -220,6 +220,6 @@ fn read_setting(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
         true if setting == Setting::SERVICE_RATE => {
             Err(value.name_error("the source is no service: set rate".to_owned()))
         }
-        _ => Ok(TroubleAction::Set(setting, text_of(setting, value)?)),
+        _ => Ok(FaultAction::Set(setting, text_of(setting, value)?)),
     }
 }
