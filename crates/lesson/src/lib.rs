@@ -51,7 +51,7 @@ pub use shown_event::ShownEvent;
 pub use speed::Speed;
 pub use step::{Pointer, Step};
 pub use subject::{ListedLesson, SUBJECTS, Subject};
-pub use symptom::{Symptom, Symptoms};
+pub use symptom::{IntendedSymptom, IntendedSymptoms};
 pub use target::{PartitionRef, Target};
 pub use text::{Span, Text};
 pub use variant::Variant;

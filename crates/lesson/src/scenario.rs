@@ -1,7 +1,7 @@
 //! The content of a scenario's file.
 
 use crate::challenge::Challenge;
-use crate::{Basis, Glossary, Step, Symptoms, Text, Variant};
+use crate::{Basis, Glossary, IntendedSymptoms, Step, Text, Variant};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setup;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ pub struct Scenario {
     /// The view of all steps that name none, by its [name](crate::ViewId::name).
     pub view: Option<&'static str>,
     /// What is no fault in the whole lesson.
-    pub intended: Symptoms,
+    pub intended: IntendedSymptoms,
     /// Steps in order of time.
     pub steps: Vec<Step>,
     /// Variants of the run with other settings.

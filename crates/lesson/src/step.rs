@@ -1,6 +1,6 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Control, Details, Figure, ShownEvent, Speed, Symptoms, Target, Text};
+use crate::{Ask, Checkpoint, Control, Details, Figure, IntendedSymptoms, ShownEvent, Speed, Target, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -20,7 +20,7 @@ pub struct Step {
     /// The details in the picture: its own, or else those of the step before.
     pub details: Details,
     /// What is no fault in this step: its own list, and that of the lesson.
-    pub intended: Symptoms,
+    pub intended: IntendedSymptoms,
     /// Question that is asked before the rest of the step is shown.
     pub ask: Option<Ask>,
     /// Explanation, as paragraphs.

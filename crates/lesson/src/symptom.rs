@@ -13,7 +13,7 @@ use std::str::FromStr;
 /// Something that the page draws in red, unless the lesson intends it. A loss of acknowledged records and a crash are
 /// always faults, so they are no symptoms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Symptom {
+pub enum IntendedSymptom {
     /// A group never reads some records: it begins or continues behind them.
     Skipped,
     /// A record is processed again.
@@ -32,7 +32,7 @@ pub enum Symptom {
     Stopped,
 }
 
-impl Symptom {
+impl IntendedSymptom {
     /// All symptoms, in the order in which files list them.
     pub const ALL: [Self; 8] = [
         Self::Skipped,
@@ -118,7 +118,7 @@ impl Symptom {
     }
 }
 
-impl FromStr for Symptom {
+impl FromStr for IntendedSymptom {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
@@ -131,14 +131,14 @@ impl FromStr for Symptom {
     }
 }
 
-/// A set of [`Symptom`]s. It displays as their names, with spaces between them.
+/// A set of [`IntendedSymptom`]s. It displays as their names, with spaces between them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Symptoms(u16);
+pub struct IntendedSymptoms(u16);
 
-impl Symptoms {
+impl IntendedSymptoms {
     /// Whether the set has that symptom. It never has `None`.
     #[must_use]
-    pub fn has(self, symptom: impl Into<Option<Symptom>>) -> bool {
+    pub fn has(self, symptom: impl Into<Option<IntendedSymptom>>) -> bool {
         symptom.into().is_some_and(|symptom| self.0 & 1 << symptom as u16 != 0)
     }
 
@@ -148,34 +148,40 @@ impl Symptoms {
         Self(self.0 | other.0)
     }
 
-    /// Its symptoms, in the order of [`Symptom::ALL`].
-    pub fn iter(self) -> impl Iterator<Item = Symptom> {
-        Symptom::ALL.into_iter().filter(move |symptom| self.has(*symptom))
+    /// Its symptoms, in the order of [`IntendedSymptom::ALL`].
+    pub fn iter(self) -> impl Iterator<Item = IntendedSymptom> {
+        IntendedSymptom::ALL
+            .into_iter()
+            .filter(move |symptom| self.has(*symptom))
     }
 
     /// Reads the list `intended`.
     pub(crate) fn read(list: &Value) -> FieldResult<Self> {
-        let read = |item: &Value| item.line()?.parse::<Symptom>().map_err(|message| item.error(message));
+        let read = |item: &Value| {
+            item.line()?
+                .parse::<IntendedSymptom>()
+                .map_err(|message| item.error(message))
+        };
         list.list()?.iter().map(read).collect()
     }
 }
 
-impl FromIterator<Symptom> for Symptoms {
-    fn from_iter<I: IntoIterator<Item = Symptom>>(symptoms: I) -> Self {
+impl FromIterator<IntendedSymptom> for IntendedSymptoms {
+    fn from_iter<I: IntoIterator<Item = IntendedSymptom>>(symptoms: I) -> Self {
         Self(symptoms.into_iter().fold(0, |all, symptom| all | 1 << symptom as u16))
     }
 }
 
-impl fmt::Display for Symptoms {
+impl fmt::Display for IntendedSymptoms {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.iter().map(Symptom::name).collect::<Vec<_>>().join(" "))
+        f.write_str(&self.iter().map(IntendedSymptom::name).collect::<Vec<_>>().join(" "))
     }
 }
 
 impl Scenario {
     /// What the lesson intends at that moment of its story. A step counts from its start until the next one begins.
     #[must_use]
-    pub fn intended_at(&self, at_us: Micros) -> Symptoms {
+    pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
         let step = self.steps.iter().rfind(|step| step.at_us <= at_us);
         step.map_or(self.intended, |step| step.intended)
     }

@@ -6,7 +6,7 @@ use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
-use partitura_lesson::{ShownEvent, Symptom, Symptoms};
+use partitura_lesson::{IntendedSymptom, IntendedSymptoms, ShownEvent};
 use partitura_words::{capitalised, counted, shortened};
 
 /// The colour of a headline.
@@ -46,7 +46,7 @@ pub struct Headline {
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
     /// The name under which a lesson can intend its event.
-    symptom: Option<Symptom>,
+    symptom: Option<IntendedSymptom>,
 }
 
 /// The longest line, in characters.
@@ -90,13 +90,13 @@ impl Headline {
             tone: HeadlineTone::Plain,
             text,
             rank: 0,
-            symptom: Symptom::of_fact(&event.fact),
+            symptom: IntendedSymptom::of_fact(&event.fact),
         }
     }
 
     /// The same line, but no bad news if the lesson intends its event.
     #[must_use]
-    pub fn with_intended(&self, intended: Symptoms) -> Self {
+    pub fn with_intended(&self, intended: IntendedSymptoms) -> Self {
         let is_harmless = self.tone == HeadlineTone::Bad && intended.has(self.symptom);
         Self {
             tone: if is_harmless { HeadlineTone::Plain } else { self.tone },

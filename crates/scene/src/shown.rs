@@ -5,12 +5,12 @@ use crate::failover::hold_back_new_leaders;
 use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
-use crate::trouble_marks::symptom_ink;
+use crate::trouble_marks::intended_symptom_ink;
 use partitura_draw::Ink;
 use partitura_engine::base::{KeyId, Micros, ShortMap};
 use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
-use partitura_lesson::{Symptom, Symptoms};
+use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
@@ -34,7 +34,7 @@ pub struct ShownRun {
     /// The details that the open step draws.
     pub details: ShownDetails,
     /// What the lesson calls no fault now. No view draws it in red.
-    pub intended: Symptoms,
+    pub intended: IntendedSymptoms,
     /// Whether a question is open.
     is_asking: bool,
     /// The troubles of the other topics and groups that a view has asked for.
@@ -108,8 +108,8 @@ impl ShownRun {
     }
 
     /// The colour of a symptom in a picture: red, or a quiet one if the lesson intends it.
-    pub fn ink_of(&self, symptom: Symptom) -> Ink {
-        symptom_ink(symptom, self.intended)
+    pub fn ink_of(&self, symptom: IntendedSymptom) -> Ink {
+        intended_symptom_ink(symptom, self.intended)
     }
 
     /// The troubles that a view names in words: none while a question is open, because they could be its answer.

@@ -11,7 +11,7 @@ use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
-use partitura_lesson::{Symptom, Symptoms};
+use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::intent::Intent;
 use partitura_run::trouble::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
@@ -46,7 +46,7 @@ pub(super) fn ResultPanel() -> Html {
     let page = context.read();
     let (run, palette) = (page.panel_run(), context.shown(page.layout.side).palette.clone());
     let kept = state.tried(&page);
-    let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(Symptom::Lag);
+    let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(IntendedSymptom::Lag);
     let bottleneck = is_own_design.then(|| run.bottleneck()).flatten();
     let is_shown = |found: &Bottleneck| (found.topic, found.group) == (run.focus().topic, run.focus().group);
     let selection = bottleneck.as_ref().map(|found| {
@@ -121,7 +121,7 @@ struct Shown {
     /// The figures of this run.
     figures: ResultFigures,
     /// Whether the run has two regions.
-    intended: Symptoms,
+    intended: IntendedSymptoms,
     has_regions: bool,
     /// Whether only real clients read, of which no broker knows what they have processed.
     is_real_group: bool,

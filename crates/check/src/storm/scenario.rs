@@ -2,7 +2,7 @@
 
 use super::{Storm, Theme};
 use partitura_engine::sim::Command;
-use partitura_lesson::{Glossary, Scenario, Span, Symptoms, Text};
+use partitura_lesson::{Glossary, IntendedSymptoms, Scenario, Span, Text};
 
 impl Storm {
     /// The storm as a scenario. The description names the broken invariant.
@@ -20,7 +20,7 @@ impl Storm {
             setup: self.setup(),
             until_us: self.until_us,
             view: None,
-            intended: Symptoms::default(),
+            intended: IntendedSymptoms::default(),
             steps: Vec::new(),
             variants: Vec::new(),
             challenge: None,

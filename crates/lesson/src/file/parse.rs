@@ -8,7 +8,7 @@ use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
-use crate::{Scenario, Symptoms, basis, challenge, variant, view};
+use crate::{IntendedSymptoms, Scenario, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
 use std::sync::Arc;
@@ -81,7 +81,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     let glossary = read_glossary(&root, faults);
     let until_us = root.read("until", faults, read_until);
     let view = root.read_if_there("view", faults, view::read);
-    let intended = root.read_if_there("intended", faults, Symptoms::read);
+    let intended = root.read_if_there("intended", faults, IntendedSymptoms::read);
     let context = Context {
         intended: intended.ok().flatten().unwrap_or_default(),
         view: view.ok().flatten(),
@@ -164,7 +164,7 @@ pub(crate) struct Context<'a> {
     /// The view of the lesson.
     pub(crate) view: Option<&'static str>,
     /// What the whole lesson intends.
-    pub(crate) intended: Symptoms,
+    pub(crate) intended: IntendedSymptoms,
     /// End of the run.
     pub(crate) until_us: Micros,
 }

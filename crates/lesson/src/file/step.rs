@@ -9,7 +9,7 @@ use crate::checkpoint::Checkpoint;
 use crate::figure::Figure;
 use crate::shown_event::ShownEvent;
 use crate::target::{Known, Target};
-use crate::{Control, Details, Pointer, Step, Symptoms, clip, view};
+use crate::{Control, Details, IntendedSymptoms, Pointer, Step, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
@@ -125,7 +125,7 @@ fn read_step(
     });
     let checkpoints = read_checkpoints(table, number, &known, faults);
     let own_view = table.read_if_there("view", faults, view::read);
-    let intended = table.read_if_there("intended", faults, Symptoms::read);
+    let intended = table.read_if_there("intended", faults, IntendedSymptoms::read);
     let mut highlight = highlight?;
     let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
     highlight.retain(|pointer| pointer.target.view().is_none());

@@ -1,7 +1,7 @@
 //! Writes a [`Scenario`] as a file that [`Scenario::parse`] reads again: the initial setup and the events of the run.
 //! Steps, variants and comments are not included, because people write them.
 
-use crate::{Scenario, Span, Symptom, Symptoms, Text};
+use crate::{IntendedSymptom, IntendedSymptoms, Scenario, Span, Text};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::{Scope, Setting, SettingKind, Setup, write_action_for};
@@ -23,8 +23,8 @@ impl Scenario {
         if let Some(view) = self.view {
             file["view"] = value(view);
         }
-        if self.intended != Symptoms::default() {
-            file["intended"] = value(self.intended.iter().map(Symptom::name).collect::<Array>());
+        if self.intended != IntendedSymptoms::default() {
+            file["intended"] = value(self.intended.iter().map(IntendedSymptom::name).collect::<Array>());
         }
         file["settings"] = Item::Table(settings(&self.setup));
         for scope in [Scope::Topic, Scope::Group] {

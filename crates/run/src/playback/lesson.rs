@@ -8,7 +8,7 @@ use crate::units::in_words;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Ask, Details, Pointer, Speed, Step, Symptoms, ViewId};
+use partitura_lesson::{Ask, Details, IntendedSymptoms, Pointer, Speed, Step, ViewId};
 use partitura_words::counted;
 use std::ops::Range;
 
@@ -82,13 +82,13 @@ impl Playback {
     }
 
     /// What is no fault now: what the open step intends, and after a change of the run only what the whole lesson does.
-    pub fn intended(&self) -> Symptoms {
+    pub fn intended(&self) -> IntendedSymptoms {
         let step = self.step().filter(|_| !self.is_off_the_story());
         step.map_or(self.run().scenario().intended, |step| step.intended)
     }
 
     /// The same for an event of the past. It stays harmless when a later step is open.
-    pub fn intended_at(&self, at_us: Micros) -> Symptoms {
+    pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
         match self.is_off_the_story() {
             true => self.intended(),
             false => self.run().scenario().intended_at(at_us),

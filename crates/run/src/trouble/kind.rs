@@ -1,6 +1,6 @@
 //! The kinds of trouble, and how bad they are.
 
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 
 /// How bad a trouble is. A fault comes first in the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -156,11 +156,11 @@ impl TroubleKind {
     }
 
     /// The name under which a lesson can intend it; `None` if it is a fault in every lesson.
-    pub fn symptom(self) -> Option<Symptom> {
+    pub fn as_intended(self) -> Option<IntendedSymptom> {
         match self {
-            Self::LagGrows | Self::NoOwner => Some(Symptom::Lag),
-            Self::SendBlocked | Self::RecordsWait => Some(Symptom::Backpressure),
-            Self::SendsFail | Self::Refused => Some(Symptom::Refused),
+            Self::LagGrows | Self::NoOwner => Some(IntendedSymptom::Lag),
+            Self::SendBlocked | Self::RecordsWait => Some(IntendedSymptom::Backpressure),
+            Self::SendsFail | Self::Refused => Some(IntendedSymptom::Refused),
             _ => None,
         }
     }

@@ -28,7 +28,7 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::Style;
-use partitura_lesson::Symptoms;
+use partitura_lesson::IntendedSymptoms;
 use partitura_words::{capitalised, counted};
 use tiny_sort::stable::sort_by_key;
 
@@ -124,8 +124,8 @@ impl Troubles {
 
     /// The same, but what a lesson intends is only a warning.
     #[must_use]
-    pub fn with_intended(mut self, intended: Symptoms) -> Self {
-        for trouble in self.list.iter_mut().filter(|one| intended.has(one.kind.symptom())) {
+    pub fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
+        for trouble in self.list.iter_mut().filter(|one| intended.has(one.kind.as_intended())) {
             trouble.severity = Severity::Warning;
         }
         self.sorted()

@@ -8,7 +8,7 @@ use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::DeliveryOutcome::{InDeadLetters, Lost, ProcessedTwice, Refused, StoredTwice};
 use partitura_engine::trace::LedgerColumn;
-use partitura_lesson::{Span, Symptom, Symptoms, Text};
+use partitura_lesson::{IntendedSymptom, IntendedSymptoms, Span, Text};
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
 use partitura_run::trouble::Bottleneck;
@@ -80,8 +80,8 @@ lines! {
 impl ResultLine {
     /// Whether that count is drawn in red.
     #[must_use]
-    pub fn is_fault(&self, count: u64, intended: Symptoms) -> bool {
-        self.is_bad && count > 0 && !intended.has(Symptom::of_measure(self.measure))
+    pub fn is_fault(&self, count: u64, intended: IntendedSymptoms) -> bool {
+        self.is_bad && count > 0 && !intended.has(IntendedSymptom::of_measure(self.measure))
     }
 
     /// A figure of this line, or a difference of two, with its unit.

@@ -4,7 +4,7 @@
 use partitura_board::Board;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Symptom, ViewId};
+use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::{Playback, Tried};
 use partitura_run::preset::Preset;
@@ -176,17 +176,17 @@ impl StatusLine {
         }
         let bottleneck = run.bottleneck()?;
         let of_brokers = bottleneck.cause == BottleneckCause::Brokers;
-        let symptom = if of_brokers {
-            Symptom::Backpressure
+        let explained = if of_brokers {
+            IntendedSymptom::Backpressure
         } else {
-            Symptom::Lag
+            IntendedSymptom::Lag
         };
-        let is_explained = |trouble: &Trouble| of_brokers && trouble.kind.symptom() == Some(symptom);
+        let is_explained = |trouble: &Trouble| of_brokers && trouble.kind.as_intended() == Some(explained);
         let is_worse = |trouble: &Trouble| trouble.is_fault() && trouble.kind < TroubleKind::LagGrows;
         let has_worse = troubles
             .iter()
             .any(|trouble| is_worse(trouble) && !is_explained(trouble));
-        (!has_worse && !playback.intended().has(symptom)).then(|| Self {
+        (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
             announcement: "Trouble: this design falls behind.".to_owned(),
             ..Self::plain(&bottleneck.headline(run))

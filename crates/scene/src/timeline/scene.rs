@@ -5,7 +5,7 @@ use crate::panel::events::said;
 use crate::views::retries;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_run::history::Mark;
 use partitura_run::intent::UndoDirection;
 use partitura_run::playback::{BranchLane, Playback};
@@ -61,7 +61,7 @@ impl TimelineScene {
         });
         let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
         for mark in &mut marks {
-            let symptom = mark.event.and_then(|event| Symptom::of_fact(&event.fact));
+            let symptom = mark.event.and_then(|event| IntendedSymptom::of_fact(&event.fact));
             if matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault) && playback.intended_at(mark.at_us).has(symptom)
             {
                 mark.kind = MarkKind::Scenario;

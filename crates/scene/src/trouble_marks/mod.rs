@@ -3,7 +3,7 @@
 use partitura_draw::Ink;
 use partitura_draw::signs::Badge;
 use partitura_engine::base::ShortMap;
-use partitura_lesson::{Symptom, Symptoms};
+use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
 use partitura_words::grouped;
 
@@ -16,7 +16,7 @@ pub(crate) fn trouble_ink(severity: Severity) -> Ink {
 }
 
 /// Red, or a quiet colour if the symptom is intended.
-pub(crate) fn symptom_ink(symptom: Symptom, intended: Symptoms) -> Ink {
+pub(crate) fn intended_symptom_ink(symptom: IntendedSymptom, intended: IntendedSymptoms) -> Ink {
     if intended.has(symptom) { Ink::Soft } else { Ink::Bad }
 }
 

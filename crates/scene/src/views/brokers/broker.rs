@@ -11,7 +11,7 @@ use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at}
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_engine::wire::KafkaVersion;
-use partitura_lesson::{Detail, Symptom};
+use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::trouble::{Severity, TroubleKind};
 use partitura_words::{percent_rounded, seconds_down};
 
@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let disk = disk.map(|trouble| trouble.severity);
     let ink = match status {
         ProcessStatus::Running => disk.map(trouble_ink),
-        ProcessStatus::Stopped if sheet.shown.intended.has(Symptom::Stopped) => Some(Ink::Soft),
+        ProcessStatus::Stopped if sheet.shown.intended.has(IntendedSymptom::Stopped) => Some(Ink::Soft),
         status => Some(status.ink()),
     };
     let mut shapes = match ink {

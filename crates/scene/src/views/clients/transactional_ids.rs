@@ -8,7 +8,7 @@ use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_run::projections::clients::{IdTaken, TransactionOutcome};
 use partitura_words::time_exact;
 use tiny_sort::stable::sort_by_key;
@@ -104,7 +104,7 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
 /// A transaction: full with a tick if it has committed, crossed out if it has not, and dashed while it is open.
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
     let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
-    let failed = sheet.shown.ink_of(Symptom::Aborted);
+    let failed = sheet.shown.ink_of(IntendedSymptom::Aborted);
     let shapes = &mut sheet.front;
     match outcome {
         None => shapes.push(Ink::Soft.stroke(1.5).dashed().rect(block, 4.0)),

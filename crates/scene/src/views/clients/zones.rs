@@ -8,7 +8,7 @@ use partitura_draw::signs::Rule;
 use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::{grouped, time_down};
 use std::collections::BTreeSet;
 
@@ -250,7 +250,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         unread,
         Ink::Edge,
     );
-    let behind = sheet.shown.ink_of(Symptom::Lag);
+    let behind = sheet.shown.ink_of(IntendedSymptom::Lag);
     card(sheet, node, rect, (unread >= BEHIND).then_some(behind));
     signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, node);
     if !is_low(sheet) {

@@ -7,7 +7,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, signs, words_at};
 use partitura_engine::base::KeyId;
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 
 /// The places within a line, from left to right.
 pub(super) struct Pieces {
@@ -87,7 +87,7 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
         let label = words_at((left + row.right()) / 2.0, knob.y, size, text);
         label.strong().middle().fit(row.right() - left)
     };
-    let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(Symptom::Dropped));
+    let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
     match (placed.kind, line.record) {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.extend([paint.record(row), Ink::Panel.fill().circle(knob, radius + 2.0)]);
@@ -131,7 +131,7 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
 
 /// A line from the hole to the row that belongs there.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
-    let fault = sheet.shown.ink_of(Symptom::Dropped);
+    let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     let (hole, row) = (Pieces::new(miss.rect).row, Pieces::new(row.rect).row.inset(-2.5));
     let x = row.right() + (0.036 * sheet.size.0).max(11.0);
     let corners = [

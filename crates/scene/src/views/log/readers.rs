@@ -10,7 +10,7 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;
 
 /// A group below a strip.
@@ -40,7 +40,7 @@ pub(crate) struct ReaderCount {
     /// Such as `58 never read`.
     pub(crate) words: String,
     /// What makes it red; `None` if it is harmless.
-    pub(crate) fault: Option<Symptom>,
+    pub(crate) fault: Option<IntendedSymptom>,
 }
 
 impl Reader {
@@ -111,10 +111,10 @@ fn counts(focus: Focus) -> Vec<ReaderCount> {
     let repeats = match focus.group().application.guarantee {
         // The results of the first time were aborted.
         Guarantee::ExactlyOnce => (effects.repeated, "processed again after an abort", None),
-        _ => (effects.repeated, "processed twice", Some(Symptom::Repeated)),
+        _ => (effects.repeated, "processed twice", Some(IntendedSymptom::Repeated)),
     };
     let all = [
-        (effects.lost, "never read", Some(Symptom::Skipped)),
+        (effects.lost, "never read", Some(IntendedSymptom::Skipped)),
         repeats,
         (effects.ignored, "ignored as duplicates", None),
     ];

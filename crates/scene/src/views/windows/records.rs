@@ -8,7 +8,7 @@ use crate::palette::tile_id;
 use crate::target::Target;
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, between, draw_tiles, point_along};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_run::RecordName;
 
 /// The wall time of a record's way, in microseconds. One of the story, or one that is dropped, takes longer.
@@ -149,7 +149,7 @@ impl Delivery<'_> {
         let x = (rect.centre().x + self.axis.span / 2.0).min(sheet.size.0 - side / 2.0 - 2.0);
         let room = ((rect.h / (side + 4.0)) as usize).max(1);
         let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(room)..];
-        let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(Symptom::Dropped));
+        let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
         for (number, record) in dropped.iter().enumerate() {
             let place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
             let (way, progress) = (self.way_past(record, place), self.progress(sheet, record, true));

@@ -1,11 +1,11 @@
 //! The database that the consumers write to. A duplicate is stored again, or bounces off.
 
 use super::FlowScene;
-use crate::trouble_marks::symptom_ink;
+use crate::trouble_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
 use partitura_draw::signs::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;
 
 impl FlowScene {
@@ -40,7 +40,7 @@ impl FlowScene {
         if effects.repeated > 0 {
             // They lie on top of what belongs there.
             let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
-            let ink = symptom_ink(Symptom::Repeated, self.model.intended);
+            let ink = intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended);
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
             let count = grouped(effects.repeated);
             let label = words_at(x, top - 11.0, 12.0, format!("{count} stored twice"))

@@ -1,11 +1,11 @@
 //! The position and the committed offset of a lane. What lies between them is what a crash repeats, or skips.
 
 use super::{FlowScene, PlacedLane};
-use crate::trouble_marks::symptom_ink;
+use crate::trouble_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Rect, Shape, signs, words_at};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;
 
 impl FlowScene {
@@ -31,7 +31,7 @@ impl FlowScene {
         let records = uncommitted.unsigned_abs();
         let committed = self.committed_x(lane, placed);
         let is_stake = !lane.is_read && records > 0;
-        let skipped = symptom_ink(Symptom::Skipped, self.model.intended);
+        let skipped = intended_symptom_ink(IntendedSymptom::Skipped, self.model.intended);
         let stretch = Rect::new(
             position.min(committed),
             y - placed.tile.1 / 2.0,

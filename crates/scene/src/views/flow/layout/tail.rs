@@ -1,11 +1,11 @@
 //! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
 
 use super::FlowScene;
-use crate::trouble_marks::symptom_ink;
+use crate::trouble_marks::intended_symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowSum, Tail};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;
 use tiny_sort::stable::sort_by;
 
@@ -109,7 +109,7 @@ impl FlowScene {
             Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
             Some(sent) if sent > sum.total => (Ink::Soft, format!("of {}", grouped(sent))),
             Some(sent) => (
-                symptom_ink(Symptom::Repeated, self.model.intended),
+                intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended),
                 format!("+{}", grouped(sum.total - sent)),
             ),
         };

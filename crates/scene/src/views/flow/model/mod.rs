@@ -26,7 +26,7 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
-use partitura_lesson::{Detail, Symptoms};
+use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::Run;
 use partitura_run::projections::traffic::Traffic;
 use partitura_run::trouble::{Trouble, Troubles};
@@ -71,7 +71,7 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) pointed: Vec<(Target, Option<String>)>,
     pub(super) marks: Rc<Pointed>,
     pub(super) troubles: Rc<Troubles>,
-    pub(super) intended: Symptoms,
+    pub(super) intended: IntendedSymptoms,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
     pub(in crate::views::flow) hash: Vec<HashChain>,
     /// The height of their place below the columns; 0 without one.

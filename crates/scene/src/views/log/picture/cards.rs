@@ -9,7 +9,7 @@ use partitura_draw::signs::{self, Consumer};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 use partitura_words::{grouped, shortened_among, time_up};
 
 /// The distance between two cards, at least and at most.
@@ -85,7 +85,7 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
         Some(TransactionState::PrepareCommit) => (Ink::Warn, "commits"),
         Some(TransactionState::PrepareAbort) => (Ink::Warn, "aborts"),
         Some(TransactionState::CompleteCommit) => (Ink::Ok, "committed"),
-        Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(Symptom::Aborted), "aborted"),
+        Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(IntendedSymptom::Aborted), "aborted"),
         Some(TransactionState::Empty) | None => (Ink::Soft, ""),
     };
     let mut shapes = signs::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));

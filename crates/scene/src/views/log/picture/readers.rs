@@ -8,7 +8,7 @@ use crate::views::log::readers::Reader;
 use crate::views::log::strip::ColumnContent;
 use partitura_draw::signs::{self, Consumer, Mood};
 use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, words_at};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     for (reader, row) in log.copy.readers.iter().zip(&log.readers) {
@@ -71,7 +71,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
 
 /// A small tile for each record that the group has got. If it has skipped records, a cross for each of those.
 fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape> {
-    let has_skipped = reader.counts.iter().any(|count| count.fault == Some(Symptom::Skipped));
+    let has_skipped = reader
+        .counts
+        .iter()
+        .any(|count| count.fault == Some(IntendedSymptom::Skipped));
     let (mut tiles, mut shapes) = (Vec::new(), Vec::new());
     for (place, column) in log.copy.strip.columns.iter().enumerate().take(reader.reach) {
         let side = (0.62 * way.h).min(log.tile(place).w);

@@ -4,13 +4,13 @@ use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::brackets::Outcome;
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
-use partitura_lesson::Symptom;
+use partitura_lesson::IntendedSymptom;
 
 pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
     match outcome {
         Outcome::Open | Outcome::Decided => Ink::Warn,
         Outcome::Committed => Ink::Ok,
-        Outcome::Aborted => sheet.shown.ink_of(Symptom::Aborted),
+        Outcome::Aborted => sheet.shown.ink_of(IntendedSymptom::Aborted),
     }
 }
 

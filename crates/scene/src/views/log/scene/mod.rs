@@ -22,7 +22,7 @@ use partitura_engine::log::{Codec, Log, LogConfig, Record};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
-use partitura_lesson::{Detail, Symptoms};
+use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::trouble::Troubles;
 use partitura_words::{bytes_down, counted, grouped};
 use std::rc::Rc;
@@ -154,7 +154,7 @@ impl LogScene {
 
     /// The same scene without red for what the lesson intends.
     #[must_use]
-    pub(crate) fn with_intended(mut self, intended: Symptoms) -> Self {
+    pub(crate) fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
         let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);
         for count in copies
             .flat_map(|copy| &mut copy.readers)

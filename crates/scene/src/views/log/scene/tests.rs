@@ -167,7 +167,7 @@ fn the_two_isolation_levels_get_different_records() {
             (
                 "read_uncommitted",
                 &[0, 2, 4][..],
-                vec![("1 processed twice", Some(partitura_lesson::Symptom::Repeated))]
+                vec![("1 processed twice", Some(partitura_lesson::IntendedSymptom::Repeated))]
             )
         ]
     );
