@@ -53,7 +53,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
-            <div class="caption">{ caption::line(playback, &shown.troubles) }{ caption::figure(playback) }</div>
+            <div class="caption">{ caption::line(playback, &shown.symptoms) }{ caption::figure(playback) }</div>
             <div class="stage-frame">{ picture }</div>
         </figure>
     })

@@ -55,7 +55,7 @@ fn finding(finding: &Finding) -> Html {
 }
 
 fn broker(broker: &BrokerCopies, per_square: usize) -> Html {
-    // One copy in trouble gets a square, however many are well.
+    // One copy affected gets a square, however many are well.
     let squares = broker
         .kinds()
         .into_iter()

@@ -18,11 +18,11 @@ pub mod shapes;
 pub mod size;
 pub mod status_line;
 pub mod svg;
+pub mod symptom_badge;
 pub mod term;
 pub mod theme;
 pub mod topics;
 pub mod transport;
-pub mod trouble_badge;
 
 use yew::Html;
 

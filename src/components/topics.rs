@@ -2,7 +2,7 @@
 
 use crate::components::button::button;
 use crate::components::form::SelectField;
-use crate::components::trouble_badge::trouble_badge;
+use crate::components::symptom_badge::symptom_badge;
 use partitura_engine::sim::Selection;
 use partitura_run::Run;
 use partitura_run::intent::Intent;
@@ -27,7 +27,7 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
     });
     let one = |topic: &TopicEntry| {
         let state = match &topic.mark {
-            Some(mark) => trouble_badge(Some(mark)),
+            Some(mark) => symptom_badge(Some(mark)),
             None => html! { <small>{ &topic.size }</small> },
         };
         let name = topic.name.clone();

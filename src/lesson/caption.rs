@@ -8,7 +8,7 @@ use crate::context::{Pace, use_run, use_unless_seeking};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_scene::status_line::StatusLine;
 use partitura_words::time_exact;
 use yew::{Callback, Html, classes, html};
@@ -33,7 +33,7 @@ pub fn time_sign(playback: &Playback) -> Html {
 fn LineAndFigure() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let playback = &context.read().playback;
-    let words = || html! { <>{ line(playback, &context.shown(Side::Left).troubles) }{ figure(playback) }</> };
+    let words = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ figure(playback) }</> };
     use_unless_seeking(playback, words)
 }
 
@@ -48,8 +48,8 @@ pub fn figure(playback: &Playback) -> Html {
 }
 
 /// What is happening.
-pub fn line(playback: &Playback, troubles: &Troubles) -> Html {
-    let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
+pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
+    let line = StatusLine::from_playback(playback, Side::Left, symptoms).unwrap_or_else(|| {
         StatusLine::plain(if playback.is_asking() {
             "What happens next?"
         } else if playback.is_lesson() {

@@ -10,7 +10,7 @@ use crate::lesson::{control, text};
 use partitura_lesson::{Ask, Text};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_scene::slides::beat::Beat;
 use partitura_scene::status_line::StatusLine;
 use partitura_words::clock_s;
@@ -23,7 +23,7 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
 }
 
 /// What the step's control has done, or else the headline.
-pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
+pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
     if let Some(outcome) = control::outcome(playback).filter(|_| playback.own_record().is_none()) {
         return html! {
             <p class="caption-text plain" role="status" data-testid="caption">
@@ -31,7 +31,7 @@ pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
             </p>
         };
     }
-    status_line(&StatusLine::for_slide(playback, troubles), true)
+    status_line(&StatusLine::for_slide(playback, symptoms), true)
 }
 
 /// The number. A click shows another one, unless the step has chosen it.

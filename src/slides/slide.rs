@@ -41,7 +41,7 @@ pub fn Slide() -> Html {
             },
             None => html! {
                 <>
-                    { parts::caption(playback, &shown.troubles) }
+                    { parts::caption(playback, &shown.symptoms) }
                     if let Some(figure) = playback.figure() {
                         { parts::number(figure, true, &on) }
                     } else if lag_matters {

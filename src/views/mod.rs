@@ -42,7 +42,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
         _ => html! { <system::SystemView {side} /> },
     };
-    html! { <div class="stage-frame"><TroubleDescription {side} /><StepMarks {side} /><>{ picture }</></div> }
+    html! { <div class="stage-frame"><SymptomDescription {side} /><StepMarks {side} /><>{ picture }</></div> }
 }
 
 /// What the open step marks, and under which name its area is in the picture now. Tests compare the two.
@@ -57,10 +57,10 @@ fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
 
 /// The first sentences of the description in words, in every view.
 #[partitura_component::component]
-fn TroubleDescription(&ViewProps { side }: &ViewProps) -> Html {
-    let troubles = use_run(Pace::Picture(side)).shown(side).marked_troubles();
+fn SymptomDescription(&ViewProps { side }: &ViewProps) -> Html {
+    let symptoms = use_run(Pace::Picture(side)).shown(side).marked_symptoms();
     html! {
-        if let Some(description) = troubles.description() {
+        if let Some(description) = symptoms.description() {
             <p class="visually-hidden" data-testid="trouble-summary">{ description }</p>
         }
     }

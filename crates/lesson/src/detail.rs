@@ -85,7 +85,7 @@ pub struct Details(u32);
 impl Details {
     /// The empty set.
     pub const NONE: Self = Self(0);
-    /// What a lesson draws until one of its steps has `draw`: the signs of the most common troubles.
+    /// What a lesson draws until one of its steps has `draw`: the signs of the most common symptoms.
     pub const USUAL: Self = Self::NONE.with(Detail::Lag).with(Detail::Sync).with(Detail::Load);
 
     /// Whether the set has that detail.

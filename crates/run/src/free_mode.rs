@@ -50,7 +50,7 @@ mod tests {
     use super::*;
     use crate::Run;
     use crate::link::PagePlace;
-    use crate::trouble::Troubles;
+    use crate::symptom::Symptoms;
     use partitura_engine::observe::{Measure, Readings};
     use partitura_engine::sim::Selection;
 
@@ -74,7 +74,7 @@ mod tests {
     fn it_opens_on_a_healthy_system_that_plays_in_real_time() {
         let playback = open(FREE_MODE, true);
         assert!(playback.is_playing() && playback.speed() == Speed::Permille(1_000));
-        assert!(Troubles::from_run(playback.run()).is_empty());
+        assert!(Symptoms::from_run(playback.run()).is_empty());
         let mut readings = Readings::new(playback.run().focus());
         assert_eq!(readings.value(Measure::CONSUMERS_WITH_WORK, None), 3);
         assert!((0..3).all(|index| readings.value(Measure::PROCESSED, Some(index)) > 0));

@@ -42,7 +42,7 @@ impl History {
     pub const BUCKETS: usize = 1024;
     /// The width of a bucket at first.
     pub const FIRST_WIDTH_US: Micros = 10_000;
-    /// Later marks are dropped, except trouble, which replaces another mark.
+    /// Later marks are dropped, except symptom, which replaces another mark.
     pub const MARKS: usize = 200;
 
     /// The virtual time that one bucket covers. It doubles whenever the buckets are full.
@@ -88,7 +88,7 @@ impl History {
             return;
         }
         if self.marks.len() == Self::MARKS {
-            let counts = |mark: &Mark| matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault);
+            let counts = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
             let least = self.marks.iter().rposition(|mark| !counts(mark));
             match least.filter(|_| counts(&mark)) {
                 Some(least) => drop(self.marks.remove(least)),

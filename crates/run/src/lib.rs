@@ -2,7 +2,7 @@
 //! and the command line both use this crate.
 //!
 //! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
-//! - A [`Run`] plays a plan. Its [`projections`] keeps what the trace forgets, and [`trouble`] says what is wrong now.
+//! - A [`Run`] plays a plan. Its [`projections`] keeps what the trace forgets, and [`symptom`] says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
@@ -42,10 +42,10 @@ mod scripted;
 mod side;
 mod span;
 pub mod speed;
+pub mod symptom;
 mod topics;
 mod travel;
 pub mod trial;
-pub mod trouble;
 pub mod turns;
 pub mod units;
 pub mod why;

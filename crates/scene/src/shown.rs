@@ -5,14 +5,14 @@ use crate::failover::hold_back_new_leaders;
 use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
-use crate::trouble_marks::intended_symptom_ink;
+use crate::symptom_marks::intended_symptom_ink;
 use partitura_draw::Ink;
 use partitura_engine::base::{KeyId, Micros, ShortMap};
 use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::playback::Playback;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -24,7 +24,7 @@ pub struct ShownRun {
     /// The brokers, with the topic and the group that are shown.
     pub view: Rc<ClusterView>,
     /// What is wrong now with the topic, the group and the cluster.
-    pub troubles: Rc<Troubles>,
+    pub symptoms: Rc<Symptoms>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
     /// When the lag of each partition is gone, as far as that is known.
@@ -37,17 +37,17 @@ pub struct ShownRun {
     pub intended: IntendedSymptoms,
     /// Whether a question is open.
     is_asking: bool,
-    /// The troubles of the other topics and groups that a view has asked for.
-    other_troubles: RefCell<ShortMap<(usize, usize), OtherTroubles>>,
+    /// The symptoms of the other topics and groups that a view has asked for.
+    other_symptoms: RefCell<ShortMap<(usize, usize), OtherSymptoms>>,
     /// What the palette was made for: the run, the number of its texts, and the keys.
     made_for: (u64, usize, Vec<KeyId>),
 }
 
-/// The troubles of a topic and a group that are not shown, and their moment.
-type OtherTroubles = (Micros, Rc<Troubles>);
+/// The symptoms of a topic and a group that are not shown, and their moment.
+type OtherSymptoms = (Micros, Rc<Symptoms>);
 
-/// While the run plays, the troubles of other topics and groups are kept for this long. Each needs a snapshot.
-const OTHER_TROUBLES_US: Micros = 500_000;
+/// While the run plays, the symptoms of other topics and groups are kept for this long. Each needs a snapshot.
+const OTHER_SYMPTOMS_US: Micros = 500_000;
 
 impl ShownRun {
     /// That side now, with the parts of `before` that still hold. Without `may_point`, the open step points at nothing.
@@ -56,7 +56,7 @@ impl ShownRun {
         let world = run.focus();
         let mut view = world.view();
         let intended = playback.intended();
-        let troubles = Troubles::from_view(run, world, &view).with_intended(intended);
+        let symptoms = Symptoms::from_view(run, world, &view).with_intended(intended);
         hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
@@ -90,15 +90,15 @@ impl ShownRun {
             ..pointed(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
         };
         let details = ShownDetails::from_playback(playback);
-        let mut other_troubles = before.other_troubles.borrow().clone();
+        let mut other_symptoms = before.other_symptoms.borrow().clone();
         let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
-        other_troubles.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_TROUBLES_US).contains(&run.now()));
+        other_symptoms.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_SYMPTOMS_US).contains(&run.now()));
         Self {
             is_asking: playback.is_asking(),
-            other_troubles: RefCell::new(other_troubles),
+            other_symptoms: RefCell::new(other_symptoms),
             palette,
             made_for,
-            troubles: kept_or_new(&before.troubles, troubles),
+            symptoms: kept_or_new(&before.symptoms, symptoms),
             drains: world.drain().into(),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
@@ -112,24 +112,24 @@ impl ShownRun {
         intended_symptom_ink(symptom, self.intended)
     }
 
-    /// The troubles that a view names in words: none while a question is open, because they could be its answer.
-    pub fn marked_troubles(&self) -> Rc<Troubles> {
+    /// The symptoms that a view names in words: none while a question is open, because they could be its answer.
+    pub fn marked_symptoms(&self) -> Rc<Symptoms> {
         if self.is_asking {
             Rc::default()
         } else {
-            self.troubles.clone()
+            self.symptoms.clone()
         }
     }
 
     /// The same for any topic and group of the run. They are computed on first use.
-    pub fn marked_troubles_of(&self, run: &Run, other: Focus) -> Rc<Troubles> {
+    pub fn marked_symptoms_of(&self, run: &Run, other: Focus) -> Rc<Symptoms> {
         let (shown, key) = (run.focus(), (other.topic, other.group));
         if self.is_asking || key == (shown.topic, shown.group) {
-            return self.marked_troubles();
+            return self.marked_symptoms();
         }
-        let troubles = || Troubles::from_view(run, other, &other.view()).with_intended(self.intended);
-        let compute = || (run.now(), Rc::new(troubles()));
-        self.other_troubles.borrow_mut().or_insert_with(key, compute).1.clone()
+        let symptoms = || Symptoms::from_view(run, other, &other.view()).with_intended(self.intended);
+        let compute = || (run.now(), Rc::new(symptoms()));
+        self.other_symptoms.borrow_mut().or_insert_with(key, compute).1.clone()
     }
 
     /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.

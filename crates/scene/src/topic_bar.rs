@@ -1,7 +1,7 @@
 //! The bar of topics. If there are many, the worst ones have a button, and the rest is summed up.
 
 use crate::shown::ShownRun;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::Scope;
 use partitura_run::Run;
 use partitura_words::{counted, shortened, shortened_among};
@@ -23,8 +23,8 @@ pub struct TopicEntry {
     is_internal: bool,
     /// Whether the page shows it.
     pub is_shown: bool,
-    /// Its worst trouble.
-    pub mark: Option<TroubleMark>,
+    /// Its worst symptom.
+    pub mark: Option<SymptomMark>,
     /// `3 partitions`.
     pub size: String,
 }
@@ -44,7 +44,7 @@ impl TopicBar {
         let (shown, names) = (run.focus(), run.world().setup().names(Scope::Topic));
         let entries = shown.topics().map(|topic| {
             let is_shown = topic.topic == shown.topic;
-            let troubles = shown_run.marked_troubles_of(run, if is_shown { shown } else { topic });
+            let symptoms = shown_run.marked_symptoms_of(run, if is_shown { shown } else { topic });
             let name = &topic.topic().name;
             let short = Some(shortened_among(name, &names, LABEL)).filter(|short| *short != shortened(name, LABEL));
             TopicEntry {
@@ -52,7 +52,7 @@ impl TopicBar {
                 label: short.unwrap_or_else(|| name.clone()),
                 is_internal: topic.framework().is_some(),
                 is_shown,
-                mark: TroubleMark::from_topic(&troubles),
+                mark: SymptomMark::from_topic(&symptoms),
                 size: counted(topic.partition_count().into(), "partition"),
             }
         });
@@ -82,7 +82,7 @@ impl TopicBar {
         match self.others.iter().filter(|entry| entry.mark.is_some()).count() {
             _ if self.others.is_empty() => None,
             0 => Some(more),
-            troubled => Some(format!("{more}, {troubled} in trouble")),
+            affected => Some(format!("{more}, {affected} in trouble")),
         }
     }
 }
@@ -90,18 +90,18 @@ impl TopicBar {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_run::trouble::Severity;
+    use partitura_run::symptom::Severity;
 
-    fn bar(count: usize, shown: usize, troubled: &[(usize, Severity)]) -> TopicBar {
+    fn bar(count: usize, shown: usize, affected: &[(usize, Severity)]) -> TopicBar {
         let entry = |number: usize| TopicEntry {
             name: number.to_string(),
             label: String::new(),
             is_internal: false,
             is_shown: number == shown,
-            mark: troubled
+            mark: affected
                 .iter()
                 .find(|(of, _)| *of == number)
-                .map(|(_, severity)| TroubleMark {
+                .map(|(_, severity)| SymptomMark {
                     severity: *severity,
                     label: String::new(),
                     sentence: String::new(),

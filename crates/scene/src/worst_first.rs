@@ -1,30 +1,30 @@
 //! The order of partitions in a view that has no room for all of them.
 
 use partitura_engine::observe::PartitionView;
-use partitura_run::trouble::{Severity, TroubleKind, Troubles};
+use partitura_run::symptom::{Severity, SymptomKind, Symptoms};
 use std::cmp::Reverse;
 
 /// A shorter pile does not count.
 const MIN_LAG: u64 = 100;
 
-/// The worst trouble of a partition. Worse ones come first in the order, and none comes last.
+/// The worst symptom of a partition. Worse ones come first in the order, and none comes last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum PartitionHealth {
-    Troubled(Severity, TroubleKind),
+    Affected(Severity, SymptomKind),
     Fine,
 }
 
 impl PartitionHealth {
-    pub(crate) fn new(partition: &PartitionView, troubles: &Troubles) -> Self {
-        let worst = troubles.of_partition(partition.index);
-        worst.map_or(Self::Fine, |worst| Self::Troubled(worst.severity, worst.kind))
+    pub(crate) fn new(partition: &PartitionView, symptoms: &Symptoms) -> Self {
+        let worst = symptoms.of_partition(partition.index);
+        worst.map_or(Self::Fine, |worst| Self::Affected(worst.severity, worst.kind))
     }
 }
 
-/// A key to sort by: the worst trouble first, then the longest pile, then the most records.
-pub(crate) fn rank(partition: &PartitionView, troubles: &Troubles) -> impl Ord + use<> {
+/// A key to sort by: the worst symptom first, then the longest pile, then the most records.
+pub(crate) fn rank(partition: &PartitionView, symptoms: &Symptoms) -> impl Ord + use<> {
     let sizes = (lag_step(partition.unprocessed), step(partition.sent));
-    (PartitionHealth::new(partition, troubles), Reverse(sizes))
+    (PartitionHealth::new(partition, symptoms), Reverse(sizes))
 }
 
 /// The size of a pile of that many records, to sort by.

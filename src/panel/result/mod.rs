@@ -13,7 +13,7 @@ use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::intent::Intent;
-use partitura_run::trouble::{Bottleneck, BottleneckCause};
+use partitura_run::symptom::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,

@@ -20,7 +20,7 @@ pub fn svg(context: &RunContext) -> String {
     let still = |(side, run)| {
         let still = shown.of(side)?.still(run);
         Some(
-            match StatusLine::from_playback(&page.playback, side, &context.shown(side).troubles) {
+            match StatusLine::from_playback(&page.playback, side, &context.shown(side).symptoms) {
                 Some(line) => line
                     .beside
                     .iter()

@@ -12,11 +12,11 @@ pub use picture::DrawnPicture;
 pub use state::{PictureChoices, use_choices};
 
 use crate::components::size::use_size;
-use crate::components::trouble_badge::trouble_badge;
+use crate::components::symptom_badge::symptom_badge;
 use crate::context::{Pace, use_run};
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_scene::trouble_marks::TroubleMark;
+use partitura_scene::symptom_marks::SymptomMark;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -45,10 +45,10 @@ pub struct DrawingHeaderProps {
     pub children: Html,
 }
 
-/// The buttons above a picture, and the worst trouble of its run.
+/// The buttons above a picture, and the worst symptom of its run.
 #[partitura_component::component]
 pub fn DrawingHeader(props: &DrawingHeaderProps) -> Html {
-    let troubles = use_run(Pace::Controls).shown(props.side).marked_troubles();
-    let mark = TroubleMark::from_worst(&troubles);
-    html! { <header>{ props.children.clone() }{ trouble_badge(mark.as_ref()) }</header> }
+    let symptoms = use_run(Pace::Controls).shown(props.side).marked_symptoms();
+    let mark = SymptomMark::from_worst(&symptoms);
+    html! { <header>{ props.children.clone() }{ symptom_badge(mark.as_ref()) }</header> }
 }

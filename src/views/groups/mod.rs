@@ -8,7 +8,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
 use crate::components::size::use_size;
-use crate::components::trouble_badge::trouble_badge;
+use crate::components::symptom_badge::symptom_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use partitura_lesson::ViewId;
 use partitura_run::chart::{ChartLanes, ChartWindow};
@@ -49,7 +49,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let (choices, host) = (use_choices(false), use_node_ref());
     let size = use_size(host.clone());
     let (page, shown) = (context.read(), context.shown(side));
-    let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_troubles());
+    let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_symptoms());
     // The history of a group comes from inside of its consumers, so a real group has only its tables.
     let (is_real, on) = (
         page.run(side).focus().is_real_group(),
@@ -124,7 +124,7 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
                         { for scene.groups.iter().map(group) }
                     </div>
                 }
-                { trouble_badge(scene.mark.as_ref()) }
+                { symptom_badge(scene.mark.as_ref()) }
             </div>
     }
 }

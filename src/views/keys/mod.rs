@@ -6,7 +6,7 @@ mod feed;
 mod one_key;
 mod own_keys;
 mod rows;
-mod trouble;
+mod symptom;
 
 use crate::context::{Pace, PageState, use_run};
 use explorer::Explorer;

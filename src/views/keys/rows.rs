@@ -1,7 +1,7 @@
 //! The partitions as rows: the load of each one, and the place of the key.
 
 use super::explorer::{Explorer, ExplorerMsg};
-use super::trouble::RunTrouble;
+use super::symptom::RunSymptom;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
@@ -9,7 +9,7 @@ use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::figures::{LoadFigures, PartitionLoad, TopKey};
@@ -39,7 +39,7 @@ impl Explorer {
                             { self.about_bars(props) }
                             { " Each bar is the share of the load that a partition gets. The line is a fair share." }
                         </p>
-                        <p class="keys-trouble"><RunTrouble /></p>
+                        <p class="keys-trouble"><RunSymptom /></p>
                     </div>
                     <div class="keys-count">
                         { stepper("Partitions", "keys-n", n, MAX_PARTITIONS, &set) }
@@ -104,7 +104,7 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
 }
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
-/// If the rows are the partitions of the run, they show its troubles.
+/// If the rows are the partitions of the run, they show its symptoms.
 fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
     let many = figures.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
@@ -114,8 +114,8 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
         let was = before
             .filter(|(was, _)| *was == place && Some(place) != here)
             .map(|(_, of)| of);
-        let trouble = html! { if is_of_run { <RunTrouble partition={u16::try_from(place).ok()} /> } };
-        row(place, one, key, Some(place) == here, was, many, trouble)
+        let symptom = html! { if is_of_run { <RunSymptom partition={u16::try_from(place).ok()} /> } };
+        row(place, one, key, Some(place) == here, was, many, symptom)
     };
     html! {
         <ol {class} {style} data-testid="keys-rows" aria-label="Partitions">
@@ -125,7 +125,7 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
     }
 }
 
-fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, trouble: Html) -> Html {
+fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
     let word = match row.heat {
         Heat::Cool => "",
         Heat::Warm => "warm",
@@ -147,7 +147,7 @@ fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
                 <span class="keys-tiles">
                     if here { <span class="keys-here">{ if key.is_empty() { "the empty key" } else { key } }</span> }
                     if let Some(of) = was { <span class="keys-was">{ format!("was here with {of}") }</span> }
-                    { trouble }
+                    { symptom }
                     { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
                 </span>
                 <span class="keys-of mono">

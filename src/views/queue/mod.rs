@@ -31,7 +31,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
         context.execute(intent);
     });
     use_unless_seeking(&page.playback, || {
-        let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
+        let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_symptoms());
         picture(&scene, shown.pointed.needs("share groups"), &on_intent)
     })
 }

@@ -3,7 +3,7 @@
 use super::band::{band, cell, hands, more_partitions, without};
 use crate::components::button::button;
 use crate::components::figure::Figure;
-use crate::components::trouble_badge::trouble_badge;
+use crate::components::symptom_badge::symptom_badge;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_run::intent::Intent;
@@ -19,7 +19,7 @@ pub(super) fn topic(scene: &QueueScene, on: &Callback<Intent>) -> Html {
     let topic = &scene.topic;
     let content = html! {
         <>
-            <span class="q-mark">{ trouble_badge(topic.marks.title.as_ref()) }</span>
+            <span class="q-mark">{ symptom_badge(topic.marks.title.as_ref()) }</span>
             { for topic.rows.iter().map(|row| partition(row, topic)) }
             { more_partitions(topic.partitions - topic.rows.len()) }
             { hands("Consumers of the shown group", &topic.hands, on) }
@@ -50,7 +50,7 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
             </span>
             <span class="q-end tabular" aria-hidden="true">
                 { grouped(row.end.saturating_sub(row.start)) }{ " kept" }
-                { trouble_badge(topic.marks.partitions.get(&row.index)) }
+                { symptom_badge(topic.marks.partitions.get(&row.index)) }
             </span>
             <div class="q-reaches" aria-hidden="true">
                 { for row.reaches.iter().zip(&topic.groups).map(|(one, (group, _))| {

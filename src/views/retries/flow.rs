@@ -5,7 +5,7 @@ use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
-use crate::components::trouble_badge::trouble_badge;
+use crate::components::symptom_badge::symptom_badge;
 use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
 use partitura_scene::views::retries::scene::RetriesScene;
 use partitura_words::grouped;
@@ -56,7 +56,7 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 />
             </p>
             if one.of == ColumnKind::Main {
-                <p class="flow-mark">{ trouble_badge(scene.mark.as_ref()) }</p>
+                <p class="flow-mark">{ symptom_badge(scene.mark.as_ref()) }</p>
             } else {
                 <ul class="flow-cells" aria-label={format!("Records in {}, next due first", one.topic)}>
                     { for one.cells.iter().map(|waiting| cell(waiting, scene, on)) }

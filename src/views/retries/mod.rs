@@ -47,8 +47,8 @@ pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
     use_unless_seeking(&page.playback, || {
-        let (view, troubles) = (shown.own_view(run), shown.marked_troubles());
-        let scene = RetriesScene::from_run(run, &view, &shown.palette, &troubles, page.layout.record.as_ref());
+        let (view, symptoms) = (shown.own_view(run), shown.marked_symptoms());
+        let scene = RetriesScene::from_run(run, &view, &shown.palette, &symptoms, page.layout.record.as_ref());
         picture(
             &scene,
             !page.playback.is_comparing(),

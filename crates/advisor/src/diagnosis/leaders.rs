@@ -4,7 +4,7 @@ use super::{Cause, Diagnosis, Health};
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, TopicOrigin, TopicState};
 use crate::words::count;
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 use partitura_words::for_count;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,7 +6,7 @@ use crate::diagnosis::Cause;
 use crate::instructions::SERVER;
 use crate::words::count;
 use partitura_engine::setup::Setting;
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 
 /// The keys that a salt or a second field makes of one key. A hash spreads that many about evenly.
 const KEYS_OF_ONE: usize = 64;

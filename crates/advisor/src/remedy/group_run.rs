@@ -10,8 +10,8 @@ use crate::words::per_second;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Limits, Setting};
 use partitura_lesson::ViewId;
+use partitura_run::symptom::capacity_factor;
 use partitura_run::trial::Script;
-use partitura_run::trouble::capacity_factor;
 use partitura_words::{joined, percent_rounded};
 use std::cmp::Reverse;
 
@@ -41,7 +41,7 @@ pub(super) struct GroupRun<'r> {
     indexes: Vec<u32>,
     /// What each of them gets.
     pub(super) rates: Vec<f64>,
-    /// What a consumer can process. `None` if speed is not the trouble.
+    /// What a consumer can process. `None` if speed is not the symptom.
     pub(super) limit: Option<f64>,
     traffic: Traffic,
     notes: Vec<String>,

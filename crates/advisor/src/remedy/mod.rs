@@ -9,8 +9,8 @@ use crate::report::Report;
 use crate::stage::READY_MS;
 use crate::words::and_list;
 use partitura_run::link::Task;
+use partitura_run::symptom::Cure;
 use partitura_run::trial::{Reading, Script, Trial, TrialOutcome};
-use partitura_run::trouble::Cure;
 use serde::Serialize;
 
 /// The cures of this many diagnoses are played. A cluster can have hundreds.

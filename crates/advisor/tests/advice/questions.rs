@@ -100,7 +100,7 @@ fn a_restart_stops_writes_only_where_each_copy_is_needed() {
 }
 
 #[test]
-fn of_a_large_topic_the_run_has_the_partitions_in_trouble() {
+fn of_a_large_topic_the_run_has_the_partitions_with_symptom() {
     let mut partitions = vec!["1,2,3"; 199];
     partitions.push("1,2,3/1,2");
     let report = report(&[&describe("t", "min.insync.replicas=2", &partitions)]);

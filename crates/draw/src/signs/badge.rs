@@ -2,7 +2,7 @@
 
 use crate::{Ink, Point, Rect, Shape, words_at};
 
-/// A few words in a frame of their colour: an office, a state, a trouble.
+/// A few words in a frame of their colour: an office, a state, a symptom.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Badge {
     /// Its words.

@@ -5,12 +5,12 @@ use crate::{Ink, Point, Rect, Shape};
 
 const CORNER: f64 = 11.0;
 
-/// The box of a process or of a part. Its trouble colours its edge.
-pub fn card(rect: Rect, is_down: bool, trouble: Option<Ink>) -> Vec<Shape> {
+/// The box of a process or of a part. Its symptom colours its edge.
+pub fn card(rect: Rect, is_down: bool, symptom: Option<Ink>) -> Vec<Shape> {
     if is_down {
         return dead_card(rect, Ink::Bad);
     }
-    let (edge, width) = trouble.map_or((Ink::Edge, 1.0), |ink| (ink, 2.0));
+    let (edge, width) = symptom.map_or((Ink::Edge, 1.0), |ink| (ink, 2.0));
     vec![Ink::Panel.fill().edged(edge, width).rect(rect, CORNER)]
 }
 

@@ -38,12 +38,12 @@ pub struct Consumer {
     pub is_hot: bool,
     /// The share of a timeout that is left. It takes the place of `busy`.
     pub timeout: Option<f64>,
-    /// The colour of its worst trouble.
-    pub trouble: Option<Ink>,
+    /// The colour of its worst symptom.
+    pub symptom: Option<Ink>,
 }
 
 impl Consumer {
-    /// One without a number, a measure or a trouble.
+    /// One without a number, a measure or a symptom.
     pub fn new(mood: Mood) -> Self {
         Self {
             number: None,
@@ -52,13 +52,13 @@ impl Consumer {
             busy: None,
             is_hot: false,
             timeout: None,
-            trouble: None,
+            symptom: None,
         }
     }
 
     /// The colour of its ring.
     pub fn ink(&self) -> Ink {
-        match (self.mood, self.trouble) {
+        match (self.mood, self.symptom) {
             (Mood::Crashed, _) => Ink::Bad,
             (_, Some(ink)) => ink,
             (Mood::Waits | Mood::Hangs, None) => Ink::Warn,

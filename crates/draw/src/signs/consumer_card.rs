@@ -69,9 +69,9 @@ pub struct ConsumerCard {
 impl ConsumerCard {
     /// The card and the sign, without any words.
     pub fn frame(&self, rect: Rect) -> Vec<Shape> {
-        let mut shapes = match (self.sign.mood, self.sign.trouble) {
+        let mut shapes = match (self.sign.mood, self.sign.symptom) {
             (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
-            (mood, trouble) => card(rect, mood == Mood::Crashed, trouble),
+            (mood, symptom) => card(rect, mood == Mood::Crashed, symptom),
         };
         let (centre, radius) = CardPlaces(rect).dial();
         shapes.extend(self.sign.shapes(centre, radius));

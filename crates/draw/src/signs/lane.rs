@@ -2,8 +2,8 @@
 
 use crate::{Ink, PathData, Point, Rect, Shape};
 
-/// The ground of a partition, or of one copy of it. Its trouble tints it.
-pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
+/// The ground of a partition, or of one copy of it. Its symptom tints it.
+pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     let corner = (0.3 * rect.h).min(9.0);
     let ground = Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, corner);
     let tint = |ink: Ink| {
@@ -12,7 +12,7 @@ pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
             ink.stroke(2.0).rect(rect, corner),
         ]
     };
-    [ground].into_iter().chain(trouble.into_iter().flat_map(tint)).collect()
+    [ground].into_iter().chain(symptom.into_iter().flat_map(tint)).collect()
 }
 
 /// A reader's position: a line from `head` to `foot`, with a pointer at its head. It is dashed while nothing reads.

@@ -96,7 +96,7 @@ mod tests {
     use crate::free_mode::FREE_MODE;
     use crate::intent::{Intent, UndoDirection};
     use crate::link::Link;
-    use crate::trouble::{TroubleKind, Troubles};
+    use crate::symptom::{SymptomKind, Symptoms};
     use partitura_engine::observe::Measure;
 
     /// A page of the free mode, with its wall clock.
@@ -150,8 +150,8 @@ mod tests {
             match preset {
                 Preset::HotKey => {
                     self.longest_pile() > pile + 150
-                        && Troubles::from_run(self.0.run())
-                            .of_kind(TroubleKind::LagGrows)
+                        && Symptoms::from_run(self.0.run())
+                            .of_kind(SymptomKind::LagGrows)
                             .is_some()
                 }
                 Preset::Salt => self.longest_pile() < pile,
@@ -186,8 +186,8 @@ mod tests {
         assert!(page.shows(Preset::Crash));
         let (tried, end_us) = (page.0.tried().unwrap(), page.0.moment());
         assert!(tried.changes().starts_with("Changed: acks=1") && tried.can_be_made_safe(&page.0));
-        let troubles = Troubles::from_run(page.0.run());
-        assert!(troubles.worst().unwrap().sentence.starts_with("With acks=1, "));
+        let symptoms = Symptoms::from_run(page.0.run());
+        assert!(symptoms.worst().unwrap().sentence.starts_with("With acks=1, "));
 
         page.0.execute(Intent::CrashAgainWithAcksAll);
         page.watch(50);

@@ -29,14 +29,14 @@ impl LastingConditions {
             }
             Fact::Throttled { client, throttle_ms } => {
                 let label = format!("quota slows {}", node(client));
-                (0, Micros::from(throttle_ms) * 1_000, (MarkKind::Trouble, label))
+                (0, Micros::from(throttle_ms) * 1_000, (MarkKind::Symptom, label))
             }
             Fact::SendBlocked if self.known.contains(&event.node) => (
                 1,
                 0,
-                (MarkKind::Trouble, format!("send() of {} blocks", node(event.node))),
+                (MarkKind::Symptom, format!("send() of {} blocks", node(event.node))),
             ),
-            Fact::SourceDropped { .. } => (2, 0, (MarkKind::Trouble, "records dropped at the source".to_owned())),
+            Fact::SourceDropped { .. } => (2, 0, (MarkKind::Symptom, "records dropped at the source".to_owned())),
             Fact::SourceQueued { .. } => (3, 0, (MarkKind::Retry, "records wait at the source".to_owned())),
             _ => return None,
         };
@@ -97,7 +97,7 @@ mod tests {
         };
         assert_eq!(lasting.begins(&event(2 * SECOND, producer, acknowledged)), None);
         let blocked = lasting.begins(&event(9 * SECOND, producer, Fact::SendBlocked));
-        assert_eq!(blocked.map(|(kind, _)| kind), Some(MarkKind::Trouble));
+        assert_eq!(blocked.map(|(kind, _)| kind), Some(MarkKind::Symptom));
         let other = event(9 * SECOND, NodeId::Producer(2), Fact::SendBlocked);
         assert_eq!(lasting.begins(&other), None, "that one has not got anywhere yet");
     }

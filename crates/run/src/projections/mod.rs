@@ -45,7 +45,7 @@ use round_trips::RoundTrips;
 use streams::StreamActivity;
 use system::SystemTraffic;
 use traffic::Traffic;
-use watch::TroubleWatch;
+use watch::SymptomWatch;
 
 /// A broker has stopped being the leader of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,8 +85,8 @@ pub struct Projections {
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
-    /// What the troubles need to know of the past, for all topics and groups.
-    pub watch: TroubleWatch,
+    /// What the symptoms need to know of the past, for all topics and groups.
+    pub watch: SymptomWatch,
     /// The last batch of the shown topic that its leader had already.
     pub dropped_duplicate: Option<DroppedDuplicate>,
     /// The captions of the lesson.
@@ -334,7 +334,7 @@ impl Projections {
             self.landmarks.note(Landmark::Loss, event.at);
             self.mark(
                 event,
-                MarkKind::Trouble,
+                MarkKind::Symptom,
                 format!("{} lost", counted(lost - self.lost, "record")),
             );
         }

@@ -2,8 +2,8 @@
 
 use super::Lamp;
 use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, words_at};
 use std::f64::consts::PI;
 
@@ -30,7 +30,7 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of
     for (place, lamp) in lamps.iter().enumerate() {
         let y = room.y + pitch * place as f64;
         let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
-        let lit = lamp.alert.map(|_| trouble_ink(lamp.severity()));
+        let lit = lamp.alert.map(|_| severity_ink(lamp.severity()));
         shapes.extend(frame_with_lamp(frame, lit));
         shapes.extend(captions(lamp, frame).into_iter().map(Shape::Text));
         if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
@@ -103,7 +103,7 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
 
 fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
     let (name_tone, state_tone) = match lamp.alert {
-        Some(_) => (Ink::Text, trouble_ink(lamp.severity())),
+        Some(_) => (Ink::Text, severity_ink(lamp.severity())),
         None => (Ink::Soft, Ink::Faint),
     };
     let name = |label: Label, width: f64| {

@@ -2,11 +2,11 @@
 
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
-use partitura_run::trouble::{Heat, Severity};
+use partitura_run::symptom::{Heat, Severity};
 
 /// What the card of a consumer shows.
 #[derive(Debug, Clone, PartialEq)]
@@ -46,7 +46,7 @@ impl ConsumerLook {
             number: self.node.map(NodeId::number),
             busy: self.busy.filter(|_| mood == Mood::Works),
             is_hot: Heat::from_load(self.busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
-            trouble: self.severity.map(trouble_ink),
+            symptom: self.severity.map(severity_ink),
             ..Consumer::new(mood)
         };
         let card = ConsumerCard {

@@ -4,8 +4,8 @@ use super::{Drawing, DrawingRequest};
 use crate::drawing::{Click, Thing};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
+use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
-use crate::trouble_marks::TroubleMark;
 use partitura_board::PartId;
 use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
@@ -244,8 +244,8 @@ impl<'r> Sheet<'r> {
         self.motion.ease_from(thing, "arrival", 0.0, 100.0) / 100.0
     }
 
-    /// The badge of a trouble that has no shape in the picture. It begins at that point, and is centred on its height.
-    pub(crate) fn trouble_badge(&mut self, mark: Option<TroubleMark>, left: Point) {
+    /// The badge of a symptom that has no shape in the picture. It begins at that point, and is centred on its height.
+    pub(crate) fn symptom_badge(&mut self, mark: Option<SymptomMark>, left: Point) {
         if let Some(mark) = mark {
             let badge = mark.badge();
             self.layer("trouble", badge.shapes(left).to_vec());

@@ -69,7 +69,7 @@ pub fn size((width, height): (f64, f64)) -> (f64, f64) {
 
 /// The line below the picture.
 pub fn caption(playback: &Playback, shown: &ShownRun) -> StatusLine {
-    let line = StatusLine::from_playback(playback, Side::Left, &shown.troubles);
+    let line = StatusLine::from_playback(playback, Side::Left, &shown.symptoms);
     line.unwrap_or_else(|| StatusLine::plain("One key gets most of the records"))
 }
 

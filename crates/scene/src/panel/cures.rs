@@ -4,7 +4,7 @@ use super::result::Trial;
 use partitura_engine::setup::Scope;
 use partitura_engine::sim::Focus;
 use partitura_run::Run;
-use partitura_run::trouble::{Bottleneck, Cure};
+use partitura_run::symptom::{Bottleneck, Cure};
 
 /// The trials for that bottleneck. They may be beyond the limits of a run.
 pub(super) fn cures(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {

@@ -11,7 +11,7 @@ use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, Span, Text};
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
-use partitura_run::trouble::Bottleneck;
+use partitura_run::symptom::Bottleneck;
 use partitura_words::{grouped, time_down};
 use std::rc::Rc;
 

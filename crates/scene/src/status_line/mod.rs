@@ -1,4 +1,4 @@
-//! The line above the picture: the worst [trouble](partitura_run::trouble) while there is one, and else the last
+//! The line above the picture: the worst [symptom](partitura_run::trouble) while there is one, and else the last
 //! [event](partitura_run::headline) worth a line. In a lesson, the captions of the open step come first.
 
 use partitura_board::Board;
@@ -8,14 +8,14 @@ use partitura_lesson::{IntendedSymptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::{Playback, Tried};
 use partitura_run::preset::Preset;
-use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
+use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Side};
 
 /// A lasting event of an earlier step is shown for this long, outside of the lesson.
 const LASTING_US: Micros = 15_000_000;
 /// Bad news comes before a warning for this long.
 const FRESH_US: Micros = 3_000_000;
-/// Other news stands beside a trouble for this long.
+/// Other news stands beside a symptom for this long.
 const BESIDE_US: Micros = 10_000_000;
 
 /// What the page says about one run at one moment.
@@ -25,9 +25,9 @@ pub struct StatusLine {
     pub tone: HeadlineTone,
     /// One sentence without a full stop.
     pub text: String,
-    /// The time of its event; `None` for a trouble, which is about now.
+    /// The time of its event; `None` for a symptom, which is about now.
     pub at_us: Option<Micros>,
-    /// An event that a trouble has taken the place of: `Broker 2 now leads P1`.
+    /// An event that a symptom has taken the place of: `Broker 2 now leads P1`.
     pub beside: Option<String>,
     /// The same for a screen reader. It has no number that changes all the time.
     pub announcement: String,
@@ -36,18 +36,18 @@ pub struct StatusLine {
 impl StatusLine {
     /// `troubles` are those of that side. `None` if there is nothing to report, and while a question is open: the line
     /// could be its answer.
-    pub fn from_playback(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+    pub fn from_playback(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         if playback.is_asking() {
             return None;
         }
         if playback.is_story() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
-            return Self::from_story(playback, troubles);
+            return Self::from_story(playback, symptoms);
         }
         if let Some(record) = playback.own_record() {
             let key = record.text.as_deref().unwrap_or_default();
             return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
         }
-        if let Some(line) = Self::from_design(playback, side, troubles) {
+        if let Some(line) = Self::from_design(playback, side, symptoms) {
             return Some(line);
         }
         let run = playback.runs().or_left(side);
@@ -59,7 +59,7 @@ impl StatusLine {
         let news = run.projections().headline().filter(is_news);
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
-        let Some(trouble) = troubles.worst() else {
+        let Some(symptom) = symptoms.worst() else {
             let loose = (!playback.is_lesson())
                 .then(|| Board::from_run(run).next_step())
                 .flatten();
@@ -70,21 +70,21 @@ impl StatusLine {
             return text.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
         };
         let wins =
-            |news: &&Headline| !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US);
+            |news: &&Headline| !symptom.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US);
         if let Some(news) = news.filter(wins) {
             return Some(Self::from_news(news));
         }
         if playback.is_lesson() {
-            return Some(Self::without_count(trouble, troubles));
+            return Some(Self::without_count(symptom, symptoms));
         }
-        // Bad news would say the same as the trouble.
+        // Bad news would say the same as the symptom.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
-        // A group that was ready a moment ago would contradict a trouble of its consumers.
-        let beside = beside.filter(|_| trouble.kind.area() != TroubleArea::Reading);
-        let line = Self::from_trouble(trouble, troubles, beside);
+        // A group that was ready a moment ago would contradict a symptom of its consumers.
+        let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
+        let line = Self::from_symptom(symptom, symptoms, beside);
         // The crash with `acks=all` is played for what does not happen.
         let is_safe_crash = |tried: &Tried| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
-        let has_lost = troubles.of_kind(TroubleKind::RecordsLost).is_some();
+        let has_lost = symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         match playback.tried().is_some_and(is_safe_crash) && !has_lost {
             true => Some(line.without_loss()),
             false => Some(line),
@@ -99,35 +99,35 @@ impl StatusLine {
         }
     }
 
-    /// The caption of the open step. Before the first one it is the worst trouble, unless that is only the result of an
+    /// The caption of the open step. Before the first one it is the worst symptom, unless that is only the result of an
     /// earlier step, or is about consumers in a picture of the brokers.
-    fn from_story(playback: &Playback, troubles: &Troubles) -> Option<Self> {
+    fn from_story(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
         let Some(caption) = playback.caption() else {
-            let is_past = |kind| matches!(kind, TroubleKind::RecordsLost | TroubleKind::SendsFail);
+            let is_past = |kind| matches!(kind, SymptomKind::RecordsLost | SymptomKind::SendsFail);
             let is_unseen =
-                |kind: TroubleKind| playback.step_view() == ViewId::Brokers && kind.area() == TroubleArea::Reading;
-            let trouble = troubles.iter().find(|one| !is_past(one.kind) && !is_unseen(one.kind))?;
-            return Some(Self::without_count(trouble, troubles));
+                |kind: SymptomKind| playback.step_view() == ViewId::Brokers && kind.area() == SymptomArea::Reading;
+            let symptom = symptoms.iter().find(|one| !is_past(one.kind) && !is_unseen(one.kind))?;
+            return Some(Self::without_count(symptom, symptoms));
         };
         let mut line = Self::from_news(&caption.with_intended(playback.intended()));
-        if line.tone == HeadlineTone::Good && troubles.worst().is_some_and(Trouble::is_fault) {
+        if line.tone == HeadlineTone::Good && symptoms.worst().is_some_and(Symptom::is_fault) {
             line.tone = HeadlineTone::Plain;
         }
         Some(line)
     }
 
     /// A lesson has its counter and its picture for numbers. A second count of records would only compete with them.
-    fn without_count(trouble: &Trouble, troubles: &Troubles) -> Self {
+    fn without_count(symptom: &Symptom, symptoms: &Symptoms) -> Self {
         Self {
-            text: troubles.without_count(trouble),
-            ..Self::from_trouble(trouble, troubles, None)
+            text: symptoms.without_count(symptom),
+            ..Self::from_symptom(symptom, symptoms, None)
         }
     }
 
     /// For one of two runs: says so if only the other one has lost acknowledged records.
     #[must_use]
-    pub fn beside_other_run(self, own: &Troubles, other: &Troubles) -> Self {
-        let has_lost = |troubles: &Troubles| troubles.of_kind(TroubleKind::RecordsLost).is_some();
+    pub fn beside_other_run(self, own: &Symptoms, other: &Symptoms) -> Self {
+        let has_lost = |symptoms: &Symptoms| symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         match has_lost(other) && !has_lost(own) {
             true => self.without_loss(),
             false => self,
@@ -136,8 +136,8 @@ impl StatusLine {
 
     /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
     /// that the step shows takes its place, and a title that would give an answer away is left out.
-    pub fn for_slide(playback: &Playback, troubles: &Troubles) -> Self {
-        let line = Self::from_playback(playback, Side::Left, troubles).map(|line| Self { beside: None, ..line });
+    pub fn for_slide(playback: &Playback, symptoms: &Symptoms) -> Self {
+        let line = Self::from_playback(playback, Side::Left, symptoms).map(|line| Self { beside: None, ..line });
         match (line, playback.title_of(playback.step_number())) {
             (Some(line), Some(title)) if playback.is_story() && playback.caption().is_none() => Self {
                 beside: Some(line.text),
@@ -162,7 +162,7 @@ impl StatusLine {
     }
 
     /// Says that the design falls behind, and why. A lesson has its own words for that, and a worse fault comes first.
-    fn from_design(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+    fn from_design(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         if playback.is_lesson() {
             return None;
         }
@@ -181,11 +181,11 @@ impl StatusLine {
         } else {
             IntendedSymptom::Lag
         };
-        let is_explained = |trouble: &Trouble| of_brokers && trouble.kind.as_intended() == Some(explained);
-        let is_worse = |trouble: &Trouble| trouble.is_fault() && trouble.kind < TroubleKind::LagGrows;
-        let has_worse = troubles
+        let is_explained = |symptom: &Symptom| of_brokers && symptom.kind.as_intended() == Some(explained);
+        let is_worse = |symptom: &Symptom| symptom.is_fault() && symptom.kind < SymptomKind::LagGrows;
+        let has_worse = symptoms
             .iter()
-            .any(|trouble| is_worse(trouble) && !is_explained(trouble));
+            .any(|symptom| is_worse(symptom) && !is_explained(symptom));
         (!has_worse && !playback.intended().has(explained)).then(|| Self {
             tone: HeadlineTone::Bad,
             announcement: "Trouble: this design falls behind.".to_owned(),
@@ -201,18 +201,18 @@ impl StatusLine {
         }
     }
 
-    fn from_trouble(trouble: &Trouble, troubles: &Troubles, beside: Option<&Headline>) -> Self {
+    fn from_symptom(symptom: &Symptom, symptoms: &Symptoms, beside: Option<&Headline>) -> Self {
         let beside = beside.map(|news| news.text.clone());
         let news = beside.iter().map(|text| format!(" {text}."));
         Self {
-            tone: if trouble.is_fault() {
+            tone: if symptom.is_fault() {
                 HeadlineTone::Bad
             } else {
                 HeadlineTone::Warn
             },
-            text: troubles.summed_up(trouble),
+            text: symptoms.summed_up(symptom),
             at_us: None,
-            announcement: [format!("Trouble: {}.", trouble.kind.label())]
+            announcement: [format!("Trouble: {}.", symptom.kind.label())]
                 .into_iter()
                 .chain(news)
                 .collect(),

@@ -25,7 +25,7 @@ fn arrive(playback: &mut Playback) {
 }
 
 fn line(playback: &Playback) -> Option<StatusLine> {
-    StatusLine::from_playback(playback, Side::Left, &Troubles::from_run(playback.run()))
+    StatusLine::from_playback(playback, Side::Left, &Symptoms::from_run(playback.run()))
 }
 
 fn free(parts: &str, seconds: u64) -> StatusLine {
@@ -90,7 +90,7 @@ fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
         step.shows.iter().rev().find_map(|shown| shown.caption.clone()),
     );
     let mut playback = open("v1;scenario=broker-dies", Some(2), Some(end_us));
-    assert!(Troubles::from_run(playback.run()).worst().unwrap().is_fault());
+    assert!(Symptoms::from_run(playback.run()).worst().unwrap().is_fault());
     assert_eq!(line(&playback).map(|line| line.text), Some(own.unwrap()));
     playback.execute(Intent::Act(parse_action("heal").unwrap()));
     assert_eq!(line(&playback).unwrap().tone, HeadlineTone::Bad);
@@ -99,6 +99,6 @@ fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
 #[test]
 fn it_gives_nothing_away_while_a_question_is_open() {
     let playback = open("v1;scenario=broker-dies", Some(1), None);
-    assert!(playback.is_asking() && !Troubles::from_run(playback.run()).is_empty());
+    assert!(playback.is_asking() && !Symptoms::from_run(playback.run()).is_empty());
     assert_eq!(line(&playback), None);
 }

@@ -105,7 +105,7 @@ fn nice(n: u64) -> u64 {
 /// A mark with its place on the timeline.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlacedMark {
-    /// Of several marks in one place, the first one, or the trouble.
+    /// Of several marks in one place, the first one, or the symptom.
     pub mark: Mark,
     /// Number of further marks in this place.
     pub more: usize,
@@ -117,7 +117,7 @@ pub struct PlacedMark {
     pub row: usize,
     /// Whether there is space for its label.
     pub labelled: bool,
-    /// The width to which its label is cut, in pixels, because later trouble needs the space.
+    /// The width to which its label is cut, in pixels, because later symptom needs the space.
     pub label_px: Option<f64>,
 }
 
@@ -130,7 +130,7 @@ const SHORTEST_LABEL_PX: f64 = 44.0;
 pub const ROWS: usize = 2;
 
 /// Places the marks on an axis of `width` pixels: with labels if there is space, and else as signs. Marks that would
-/// overlap share a sign, but trouble and faults always have their own.
+/// overlap share a sign, but symptom and faults always have their own.
 pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
     let mut rows = Rows {
         placed: Vec::new(),
@@ -139,8 +139,8 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
     };
     for (index, mark) in marks.iter().enumerate() {
         let left = place(mark.at_us, span) * width - SIGN_PX / 2.0;
-        let spot = if is_trouble(mark) {
-            rows.spot_for_trouble(mark, left)
+        let spot = if is_symptom(mark) {
+            rows.spot_for_symptom(mark, left)
         } else {
             rows.free_row(left).map(|row| Spot { row, left, more: 0 })
         };
@@ -158,7 +158,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
             .find(|next| *next > left + SIGN_PX);
         let end = spot.left + SIGN_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
         let next_is_far = next.is_none_or(|next| end < next - SIGN_PX / 2.0);
-        let labelled = end <= width && (other_is_free || next_is_far || is_trouble(mark));
+        let labelled = end <= width && (other_is_free || next_is_far || is_symptom(mark));
         rows.free[spot.row] = if labelled { end } else { spot.left + SIGN_PX };
         rows.placed.push(PlacedMark {
             mark: mark.clone(),
@@ -174,8 +174,8 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
 }
 
 /// Marks that always stay visible.
-fn is_trouble(mark: &Mark) -> bool {
-    matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault | MarkKind::Fenced)
+fn is_symptom(mark: &Mark) -> bool {
+    matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault | MarkKind::Fenced)
 }
 
 /// Faults of the same moment belong together, and need no further sign.
@@ -202,11 +202,11 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for trouble: another mark loses a part of its label, or its sign. If signs of other trouble are in
+    /// Makes space for symptom: another mark loses a part of its label, or its sign. If signs of other symptom are in
     /// both rows, its own sign moves to the right of them, but not its stem.
-    /// Returns `None` if the same trouble is there already, or a fault of the same moment; that mark is then the last
+    /// Returns `None` if the same symptom is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
-    fn spot_for_trouble(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
+    fn spot_for_symptom(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
         if let Some(row) = self.free_row(left) {
             return Some(Spot { row, left, more: 0 });
         }
@@ -215,14 +215,14 @@ impl Rows {
             .collect();
         let width = self.width;
         let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SIGN_PX / 2.0;
-        let is_trouble = |placed: &PlacedMark| is_trouble(&placed.mark);
-        let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_trouble(&self.placed[**place]);
+        let is_symptom = |placed: &PlacedMark| is_symptom(&placed.mark);
+        let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_symptom(&self.placed[**place]);
         if let Some(place) = lasts.iter().find(without_words).copied() {
             self.placed[place].labelled = false;
             let row = self.placed[place].row;
             return Some(Spot { row, left, more: 0 });
         }
-        if let Some(place) = lasts.iter().find(|place| !is_trouble(&self.placed[**place])).copied() {
+        if let Some(place) = lasts.iter().find(|place| !is_symptom(&self.placed[**place])).copied() {
             let gone = self.placed.remove(place);
             return Some(Spot {
                 row: gone.row,
@@ -357,17 +357,17 @@ mod tests {
         }
     }
 
-    fn trouble(at_s: u64, label: &str) -> Mark {
+    fn symptom(at_s: u64, label: &str) -> Mark {
         Mark {
-            kind: MarkKind::Trouble,
+            kind: MarkKind::Symptom,
             ..mark(at_s, label)
         }
     }
 
     #[test]
-    fn trouble_has_a_sign_of_its_own() {
+    fn symptom_has_a_sign_of_its_own() {
         let mut marks = vec![mark(10, "a rebalance"); 9];
-        marks.push(trouble(10, "record limit"));
+        marks.push(symptom(10, "record limit"));
         marks.push(mark(10, "stable"));
         let placed = place_marks(&marks, 30 * SECOND, 1000.0);
         let signs: Vec<(&str, bool, usize)> = placed
@@ -389,7 +389,7 @@ mod tests {
             (20, "P1 offline"),
             (27, "an alert"),
         ];
-        let marks = marks.map(|(at_s, label)| trouble(at_s, label));
+        let marks = marks.map(|(at_s, label)| symptom(at_s, label));
         let placed = place_marks(&marks, 90 * SECOND, 1200.0);
         assert_eq!(placed.len(), marks.len());
         for pin in &placed {
@@ -416,8 +416,8 @@ mod tests {
     }
 
     #[test]
-    fn different_trouble_stays_visible_and_equal_trouble_is_counted() {
-        let marks = ["records failed", "records failed", "record limit", "records failed"].map(|l| trouble(10, l));
+    fn different_symptom_stays_visible_and_equal_symptom_is_counted() {
+        let marks = ["records failed", "records failed", "record limit", "records failed"].map(|l| symptom(10, l));
         let placed = place_marks(&marks, 30 * SECOND, 1000.0);
         assert_eq!(placed.iter().filter(|p| p.mark.label == "record limit").count(), 1);
         assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());

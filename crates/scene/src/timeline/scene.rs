@@ -62,7 +62,7 @@ impl TimelineScene {
         let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
         for mark in &mut marks {
             let symptom = mark.event.and_then(|event| IntendedSymptom::of_fact(&event.fact));
-            if matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault) && playback.intended_at(mark.at_us).has(symptom)
+            if matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault) && playback.intended_at(mark.at_us).has(symptom)
             {
                 mark.kind = MarkKind::Scenario;
             }

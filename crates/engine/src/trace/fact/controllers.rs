@@ -71,6 +71,6 @@ macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { 
     23 AdminRefused { error: ErrorCode } is MILESTONE =>
         trace "refused the administrator: {error}",
         page "refused an admin request: {error}",
-        mark Trouble "refused: {error}",
+        mark Symptom "refused: {error}",
         event "request refused" "an administrator's request is refused",
 }}}

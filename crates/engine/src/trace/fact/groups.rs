@@ -7,7 +7,7 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "set the group to {state}: generation {generation}, {members:member}",
         mark Rebalance "rebalance" if state == GroupStateName::PreparingRebalance,
         mark Stable "group of {members} stable" if state == GroupStateName::Stable,
-        mark Trouble "group deleted" if state == GroupStateName::Dead,
+        mark Symptom "group deleted" if state == GroupStateName::Dead,
         event "rebalance" "a group begins to reassign its partitions" if state == GroupStateName::PreparingRebalance,
         event "group stable" "a rebalance is over" if state == GroupStateName::Stable,
     /// Coordinator: raised the epoch of a consumer group (KIP-848).
@@ -153,13 +153,13 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     101 OffsetResetRefused { group: KeyId, error: ErrorCode } is MILESTONE | OF_GROUP =>
         trace "offsets of {group} not reset: {error}",
         page "could not reset the group's offsets, {error}: the group must be empty",
-        mark Trouble "reset refused: {error}",
+        mark Symptom "reset refused: {error}",
         event "request refused",
     /// An administrator could not delete a group.
     104 GroupDeletionRefused { group: KeyId, error: ErrorCode } is MILESTONE | OF_GROUP =>
         trace "{group} not deleted: {error}",
         page "could not delete the group, {error}: it must exist and be empty",
-        mark Trouble "deletion refused: {error}",
+        mark Symptom "deletion refused: {error}",
         event "request refused",
     /// Consumer: `seek()` threw, because the partition of that number is not assigned to it.
     100 SeekRefused { partition: u16 } is MILESTONE =>

@@ -32,7 +32,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         trace "elected {leader} leader of {partition} epoch {epoch}{how}",
         page "made {leader} the leader of {partition}, epoch {epoch}: {how}",
         settings how.settings(),
-        mark Trouble "{partition} → {leader}, unclean" if epoch > 0 && how == Election::Unclean,
+        mark Symptom "{partition} → {leader}, unclean" if epoch > 0 && how == Election::Unclean,
         mark Leader "{partition} → {leader}" if epoch > 0,
         event "new leader" "a partition gets another leader" if epoch > 0,
     /// Controller: no replica may lead the partition.
@@ -40,7 +40,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         trace "{partition} has no leader, epoch {epoch}",
         page "left {partition} without a leader, epoch {epoch}: no live replica may lead",
         settings &["unclean.leader.election.enable", "replication.factor"],
-        mark Trouble "{partition} offline",
+        mark Symptom "{partition} offline",
         event "no leader" "a partition has no leader any more",
     /// Broker: became the partition's leader.
     29 BecameLeader { partition: PartitionId, epoch: LeaderEpoch } =>

@@ -84,7 +84,7 @@ macro_rules! logs { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! 
         trace "{partition}@{offset} is out of range: starts at {start}",
         page "asked for offset {offset} of {partition}, which is deleted: the log starts at {start}",
         settings &["retention.ms", "retention.bytes", "auto.offset.reset"],
-        mark Trouble "{node} is too late for {partition}",
+        mark Symptom "{node} is too late for {partition}",
         event "position deleted" "a consumer asks for a record that is deleted",
     /// Consumer: offsets had no record for the application.
     116 OffsetsSkipped { partition: PartitionId, from: Offset, to: Offset } =>

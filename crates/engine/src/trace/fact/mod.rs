@@ -217,7 +217,7 @@ pub enum MarkKind {
     /// Something works as it should, such as a group after a rebalance.
     Stable,
     /// Something got lost, was refused or reached a limit.
-    Trouble,
+    Symptom,
 }
 
 /// An event name of scenario files, which stands for one or more kinds of facts.

@@ -15,7 +15,7 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
     244 VersionTooOld { version: &'static str } is MILESTONE =>
         trace "cannot read the metadata log with {version}, and ends",
         page "cannot read the metadata log with Kafka {version}: the process ended",
-        mark Trouble "{node} is too old",
+        mark Symptom "{node} is too old",
         event "version too old" "a broker or a controller cannot read the metadata log, and ends",
     /// The process shut down in order.
     6 ProcessStopped is MILESTONE =>

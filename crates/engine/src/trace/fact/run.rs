@@ -9,7 +9,7 @@ macro_rules! run { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! {
     1 RecordLimitReached { records: u64 } is MILESTONE =>
         trace "limit of {records} records reached, producers stop",
         page "reached its limit of {records} records: the producers stop",
-        mark Trouble "record limit",
+        mark Symptom "record limit",
     /// A rule for keys was refused: it needs more keys than there is room for.
     69 KeyRuleRefused { keys: u64 } is MILESTONE =>
         trace "refused: no room for {keys} keys",
@@ -26,13 +26,13 @@ macro_rules! run { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! {
     232 ErrorInjected { client: NodeId, error: ErrorCode } is MILESTONE =>
         trace "answers {client} with the injected error {error}",
         page "answered {client} with the injected error {error}",
-        mark Trouble "injected error",
+        mark Symptom "injected error",
     /// Broker: has stored a write of a real client, but the connection broke before the answer arrived.
     234 AnswerLost { client: NodeId } is MILESTONE =>
         trace "its answer to {client} is lost",
         page "stored the records of {client}, but the connection broke before the answer arrived",
         settings &["enable.idempotence"],
-        mark Trouble "answer lost",
+        mark Symptom "answer lost",
     /// Real client: records have reached it. No broker knows what it does with them.
     235 FetchedExternally { partition: PartitionId, from: Offset, offsets: u32 } =>
         trace "fetched {partition} from {from}, offsets: {offsets}",

@@ -44,7 +44,7 @@ macro_rules! streams { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         trace "throws: its topics are not co-partitioned",
         page "ended with an exception, because its topics have different numbers of partitions",
         settings &["partitions", "kafka.streams", "topology.has.repartition"],
-        mark Trouble "not co-partitioned",
+        mark Symptom "not co-partitioned",
         event "join refused" "an application refuses topics with different numbers of partitions",
     /// Consumer: its deserializer does not know a schema.
     137 SchemaRequested { id: u8 } =>

@@ -21,7 +21,7 @@ macro_rules! systems { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         trace "is killed after the first write of {subject}#{sequence}",
         page "was killed after the first write of {subject} #{sequence}",
         settings &["service.writes"],
-        mark Trouble "service killed",
+        mark Symptom "service killed",
         event "killed between writes" "the service is killed after the first write of a request",
     /// Connect: it has read an event from the database's log.
     144 ChangeCaptured { subject: KeyId, sequence: u32 } =>
@@ -127,7 +127,7 @@ macro_rules! systems { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
     158 AlertFired { name: &'static str, value: u64 } is MILESTONE =>
         trace "fires {name} = {value}",
         page "fired the alert {name}, which is {value}",
-        mark Trouble "{name}",
+        mark Symptom "{name}",
         event "alert fired" "a metric is out of bounds",
     /// Monitoring: it is within them again.
     159 AlertResolved { name: &'static str } is MILESTONE =>

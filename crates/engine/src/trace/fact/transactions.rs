@@ -21,7 +21,7 @@ macro_rules! transactions { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         trace "fences pid {producer_id} epoch {epoch}: {why}",
         page "aborts the open transaction of producer id {producer_id}, and fences its epoch {epoch}: {why}",
         settings &["transaction.timeout.ms", "restart.transactional.id"],
-        mark Trouble "transaction aborted",
+        mark Symptom "transaction aborted",
         event "producer fenced" "the coordinator aborts a transaction and fences its producer",
     /// Transaction coordinator: it has forgotten an id.
     120 TransactionalIdExpired { producer_id: ProducerId } is MILESTONE =>
@@ -50,7 +50,7 @@ macro_rules! transactions { ([$next:ident $($later:ident)*] $($before:tt)*) => {
     124 CallThrew { call: &'static str, exception: &'static str } is MILESTONE =>
         trace "{call}() threw {exception}",
         page "threw {exception} in {call}()",
-        mark Trouble "{call}() throws",
+        mark Symptom "{call}() throws",
         event "call threw" "a call of a producer with transactions throws",
     /// Consumer: a committed offset is not settled yet.
     125 OffsetUnstable { partition: PartitionId } =>

@@ -93,7 +93,7 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         trace "failed {partition} {records} {error}",
         page "gave up on {records} for {partition}, and told the application: {error}",
         settings settings_of(error, &["retries", "delivery.timeout.ms"]),
-        mark Trouble "records failed",
+        mark Symptom "records failed",
         event "send failed" "the application is told that records were not sent",
     /// Producer: `send()` blocks: no metadata, or no memory.
     46 SendBlocked is MILESTONE =>

@@ -7,9 +7,9 @@ use partitura_engine::base::{Micros, Offset};
 
 /// A trend is taken from this many samples: two seconds.
 const SAMPLES: usize = 5;
-/// Fewer records are no trouble, however long they wait.
+/// Fewer records are no symptom, however long they wait.
 const MIN_RECORDS: u64 = 10;
-/// A backlog is a trouble once it has lasted this long.
+/// A backlog is a symptom once it has lasted this long.
 const LASTS_US: Micros = 1_500_000;
 /// A trend stays for at least this long, so it does not flicker.
 const HOLD_US: Micros = 2_000_000;

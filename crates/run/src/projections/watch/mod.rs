@@ -1,4 +1,4 @@
-//! What a snapshot cannot tell about troubles: how long something has lasted, and which way it is going.
+//! What a snapshot cannot tell about symptoms: how long something has lasted, and which way it is going.
 //!
 //! It follows the events of all topics and groups. Its clock is that of the events, so a replay gives the same.
 
@@ -26,9 +26,9 @@ const THROTTLED_US: Micros = 2_000_000;
 /// Older outages of the cluster are forgotten.
 const MAX_OUTAGES: usize = 32;
 
-/// Follows the events of a run for its [`Troubles`](super::Troubles). Its size is bounded by the size of the cluster.
+/// Follows the events of a run for its [`Symptoms`](super::Symptoms). Its size is bounded by the size of the cluster.
 #[derive(Debug, Clone, Default)]
-pub struct TroubleWatch {
+pub struct SymptomWatch {
     /// By the number of the topic, and then by the index of the partition.
     partitions: Vec<Vec<PartitionWatch>>,
     /// When the backlogs are measured next.
@@ -60,7 +60,7 @@ struct PartitionWatch {
     backlogs: Vec<Backlog>,
 }
 
-impl TroubleWatch {
+impl SymptomWatch {
     /// Takes the next event of the run.
     #[inline(never)]
     pub(crate) fn absorb(&mut self, event: &Event, world: &World) {

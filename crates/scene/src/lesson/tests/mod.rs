@@ -16,7 +16,7 @@ const SIZES: [(f64, f64); 2] = [(390.0, 330.0), super::still::USUAL_SIZE];
 fn line(pictures: &StepPictures) -> Option<StatusLine> {
     let playback = pictures.playback();
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
-    StatusLine::from_playback(playback, Side::Left, &shown.troubles)
+    StatusLine::from_playback(playback, Side::Left, &shown.symptoms)
 }
 
 /// The texts in the picture now. A table has none.

@@ -4,15 +4,15 @@ use super::{Cluster, words};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_engine::wire::KafkaVersion;
 use partitura_lesson::{Detail, IntendedSymptom};
-use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_run::symptom::{Severity, SymptomKind};
 use partitura_words::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
@@ -21,17 +21,17 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         return;
     };
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
-    let mut troubles = cluster.troubles.iter();
-    let disk = troubles.find(|one| one.kind == TroubleKind::DiskLimited && one.nodes.contains(&broker.id.into()));
-    let disk = disk.map(|trouble| trouble.severity);
+    let mut symptoms = cluster.symptoms.iter();
+    let disk = symptoms.find(|one| one.kind == SymptomKind::DiskLimited && one.nodes.contains(&broker.id.into()));
+    let disk = disk.map(|symptom| symptom.severity);
     let ink = match status {
-        ProcessStatus::Running => disk.map(trouble_ink),
+        ProcessStatus::Running => disk.map(severity_ink),
         ProcessStatus::Stopped if sheet.shown.intended.has(IntendedSymptom::Stopped) => Some(Ink::Soft),
         status => Some(status.ink()),
     };
     let mut shapes = match ink {
         Some(ink) if !status.runs() || status == ProcessStatus::CutOff => signs::dead_card(rect, ink),
-        trouble => signs::card(rect, false, trouble),
+        symptom => signs::card(rect, false, symptom),
     };
     let state = match (status, disk) {
         (ProcessStatus::Paused, _) => Some("frozen".to_owned()),

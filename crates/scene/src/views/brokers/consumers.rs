@@ -10,7 +10,7 @@ use crate::worst_first::{lag_step, sort_by_cached_key};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
 use partitura_lesson::{Detail, ViewId};
-use partitura_run::trouble::Trouble;
+use partitura_run::symptom::Symptom;
 use partitura_words::{compact_down, counted, grouped};
 use std::cmp::Reverse;
 
@@ -32,10 +32,10 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let most = ((height / MIN_PITCH) as usize).max(2);
     let has_rest = all.len() > most;
     if has_rest {
-        let is_troubled = |consumer: &ConsumerView| cluster.troubles.of_consumer(consumer.node.number()).is_some();
+        let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
         sort_by_cached_key(&mut all, |consumer| {
             Reverse((
-                is_troubled(consumer),
+                has_symptom(consumer),
                 lag_step(consumer.lag),
                 first_row(consumer).is_some(),
             ))
@@ -60,9 +60,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     }
     draw_head(sheet, cluster, readers);
     let of_group = cluster
-        .troubles
+        .symptoms
         .iter()
-        .find(|trouble| trouble.is_of_group && trouble.is_fault());
+        .find(|symptom| symptom.is_of_group && symptom.is_fault());
     for (consumer, rect) in readers {
         let Some(consumer) = consumer else {
             draw_rest(sheet, cluster.view.consumers.len() + 1 - readers.len(), *rect);
@@ -80,10 +80,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
                 .heat_permille
                 .map(|permille| (f64::from(permille) / 1_000.0).min(1.0)),
             severity: cluster
-                .troubles
+                .symptoms
                 .of_consumer(number)
                 .or(of_group)
-                .map(|trouble: &Trouble| trouble.severity),
+                .map(|symptom: &Symptom| symptom.severity),
             notice: match has_lag {
                 true => (rect.w >= 70.0).then(|| lag(sheet, consumer, rect.w)),
                 false => (status == ProcessStatus::Running && has_partitions).then(|| "reads".to_owned()),

@@ -26,13 +26,13 @@ pub(super) use legend::legend;
 
 use crate::alerts::Lamp;
 use crate::drawing::Sheet;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use grid::{Grid, Parts};
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::Detail;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use rolling::RollingFacts;
 use rows::{Row, Rows};
 use std::rc::Rc;
@@ -40,7 +40,7 @@ use std::rc::Rc;
 /// What the parts of the picture are drawn from.
 struct Cluster<'v> {
     view: &'v ClusterView,
-    troubles: Rc<Troubles>,
+    symptoms: Rc<Symptoms>,
     grid: Grid,
     /// From top to bottom.
     rows: Vec<Row<'v>>,
@@ -88,7 +88,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let (rows, others) = wanted.split(sheet, grid.rows);
     let cluster = Cluster {
         view,
-        troubles: shown.marked_troubles(),
+        symptoms: shown.marked_symptoms(),
         grid,
         rows,
     };
@@ -119,6 +119,6 @@ pub(super) fn draw(sheet: &mut Sheet) {
         .details
         .chosen()
         .is_some_and(|details| details.has(Detail::CloseUp));
-    let mark = TroubleMark::from_surroundings(&cluster.troubles).filter(|_| !is_close_up);
-    sheet.trouble_badge(mark, Point::new(4.0, cluster.grid.above.y + 10.0));
+    let mark = SymptomMark::from_surroundings(&cluster.symptoms).filter(|_| !is_close_up);
+    sheet.symptom_badge(mark, Point::new(4.0, cluster.grid.above.y + 10.0));
 }

@@ -6,13 +6,13 @@ use super::{Cluster, words};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{self, Stack};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_lesson::ViewId;
-use partitura_run::trouble::{Trouble, TroubleKind};
+use partitura_run::symptom::{Symptom, SymptomKind};
 use partitura_words::grouped;
 
 /// A vessel is two thirds full with the records of this many seconds. It never overflows: the more there are, the more
@@ -20,18 +20,18 @@ use partitura_words::grouped;
 const SCALE_SECONDS: f64 = 6.0;
 
 /// What holds up the records of a row, if they are not just on their way.
-pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Trouble> {
-    let mut troubles = sheet.shown.troubles.all_of_partition(row.partition.index);
-    troubles.find(|trouble| trouble.kind == TroubleKind::RecordsWait)
+pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Symptom> {
+    let mut symptoms = sheet.shown.symptoms.all_of_partition(row.partition.index);
+    symptoms.find(|symptom| symptom.kind == SymptomKind::RecordsWait)
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let (grid, rect) = (&cluster.grid, cluster.grid.producers);
-    let trouble = cluster
-        .troubles
+    let symptom = cluster
+        .symptoms
         .of_producers()
-        .map(|trouble| trouble_ink(trouble.severity));
-    let mut shapes = signs::card(rect, false, trouble);
+        .map(|symptom| severity_ink(symptom.severity));
+    let mut shapes = signs::card(rect, false, symptom);
     let stuck: u64 = cluster
         .rows
         .iter()
@@ -117,7 +117,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
 pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
-        let way = hold_up(sheet, row).map(|trouble| blocked_way(cluster, row, trouble));
+        let way = hold_up(sheet, row).map(|symptom| blocked_way(cluster, row, symptom));
         if let Some(way @ [.., end]) = way.as_deref() {
             shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
             shapes.extend(signs::no_entry_sign(*end, (cluster.grid.gap() * 0.24).max(5.0)));
@@ -127,11 +127,11 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
 }
 
 /// Empty if no copy holds the records up, because the vessel is draining.
-fn blocked_way(cluster: &Cluster, row: &Row, trouble: &Trouble) -> Vec<Point> {
+fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
     let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
     let (outer, inner) = grid.ways(row.place);
     let start = Point::new(grid.producers.right(), outer);
-    let awaited = trouble.nodes.iter().find_map(|node| match node {
+    let awaited = symptom.nodes.iter().find_map(|node| match node {
         NodeId::Broker(id) => Some(BrokerId(*id)),
         _ => None,
     });

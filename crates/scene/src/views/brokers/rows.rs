@@ -3,8 +3,8 @@
 use super::{Cluster, words};
 use crate::drawing::{Click, Sheet};
 use crate::marks::pointed;
+use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use crate::trouble_marks::{TroubleMark, trouble_ink};
 use crate::worst_first::{PartitionHealth, rank, sort_by_cached_key};
 use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
@@ -12,7 +12,7 @@ use partitura_engine::base::Offset;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
-use partitura_run::trouble::{Heat, Trouble, TroubleKind};
+use partitura_run::symptom::{Heat, Symptom, SymptomKind};
 use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -67,17 +67,17 @@ impl<'v> Rows<'v> {
 
     /// That many rows, and the other partitions, the worst first.
     pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<Row<'v>>, Vec<&'v PartitionView>) {
-        let (mut others, troubles) = (self.partitions, sheet.shown.marked_troubles());
+        let (mut others, symptoms) = (self.partitions, sheet.shown.marked_symptoms());
         let mut first = 0;
         if others.len() > rows {
             let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
             sort_by_cached_key(&mut others, |partition| {
-                (Reverse(is_pinned(partition.index)), rank(partition, &troubles))
+                (Reverse(is_pinned(partition.index)), rank(partition, &symptoms))
             });
             first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
         }
         // The ledger reads the logs, which takes long with many partitions.
-        let has_losses = sheet.shown.troubles.of_kind(TroubleKind::RecordsLost).is_some();
+        let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         let ledgers = if has_losses || sheet.playback.is_lesson() {
             sheet.world.ledger_by_partition()
         } else {
@@ -90,7 +90,7 @@ impl<'v> Rows<'v> {
             let on_their_way = ledger
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
-            let stuck = sheet.shown.troubles.waiting_for(partition.index);
+            let stuck = sheet.shown.symptoms.waiting_for(partition.index);
             Row {
                 place,
                 partition,
@@ -134,9 +134,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
             grid.in_row(row.place, left, width),
             grid.in_row(row.place, left, end - left),
         );
-        let trouble = cluster.troubles.of_partition(index).filter(|_| grid.parts.consumers);
+        let symptom = cluster.symptoms.of_partition(index).filter(|_| grid.parts.consumers);
         shapes.extend(
-            trouble
+            symptom
                 .filter(|one| one.is_fault())
                 .map(|_| Ink::Bad.fill().faded(0.1).rect(band.inset(-3.0), 9.0)),
         );
@@ -145,7 +145,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
             .clamp(9.0, 17.0)
             .min(0.6 * width)
             .floor();
-        let ink = trouble.map_or(Ink::Text, |trouble| trouble_ink(trouble.severity));
+        let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
         shapes.push(ink.text(words_at(left, name.centre().y, size, label.text).strong()));
         // A close-up marks its partitions by drawing no others.
         sheet.target(
@@ -170,17 +170,17 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
 }
 
 fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
-    let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.troubles);
+    let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.symptoms);
     let mut all: Vec<PartitionHealth> = others.iter().map(health).collect();
     sort(&mut all);
     let mut parts = vec![counted(all.len() as u64, "more partition")];
     parts.extend(all.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
-        PartitionHealth::Troubled(_, kind) => format!("{} × {}", alike.len(), kind.label()),
+        PartitionHealth::Affected(_, kind) => format!("{} × {}", alike.len(), kind.label()),
         PartitionHealth::Fine if alike.len() == all.len() => "all fine".to_owned(),
         PartitionHealth::Fine => format!("{} fine", alike.len()),
     }));
-    let trouble = match all.first() {
-        Some(PartitionHealth::Troubled(severity, _)) => Some(trouble_ink(*severity)),
+    let symptom = match all.first() {
+        Some(PartitionHealth::Affected(severity, _)) => Some(severity_ink(*severity)),
         _ => None,
     };
     let label = |count: usize| words_at(rect.x + 10.0, rect.centre().y, 11.5, parts[..count].join(" · "));
@@ -188,9 +188,9 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
         .rev()
         .map(label)
         .find(|label| label.width() <= rect.w - 16.0);
-    let mut shapes = signs::lane(rect, trouble);
+    let mut shapes = signs::lane(rect, symptom);
     shapes.push(
-        trouble
+        symptom
             .unwrap_or(Ink::Soft)
             .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - 16.0))),
     );
@@ -212,15 +212,15 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             is_filled: true,
             ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
         });
-        let trouble = cluster
-            .troubles
+        let symptom = cluster
+            .symptoms
             .of_partition(row.partition.index)
             .filter(|one| is_told(sheet, one));
         let hot = (sheet.shown.details.has(Detail::Load)
             && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
         .then(|| Badge::new("hot", Ink::Warn));
         let badge = lost
-            .or_else(|| trouble.map(|trouble| TroubleMark::from(trouble).badge()))
+            .or_else(|| symptom.map(|symptom| SymptomMark::from(symptom).badge()))
             .or(hot);
         let at = Point::new(
             grid.names.0,
@@ -233,6 +233,6 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
 }
 
 /// A step that does not draw the ISR does not warn of it.
-fn is_told(sheet: &Sheet, trouble: &Trouble) -> bool {
-    trouble.kind != TroubleKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
+fn is_told(sheet: &Sheet, symptom: &Symptom) -> bool {
+    symptom.kind != SymptomKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
 }

@@ -12,7 +12,7 @@ use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
 use partitura_engine::sim::Focus;
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 use partitura_words::{counted, grouped, percent_rounded, seconds_down};
 use tiny_sort::stable::sort;
 
@@ -29,7 +29,7 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
         counted(view.brokers.len() as u64, "broker"),
     );
     let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
-    said.extend(cluster.troubles.description());
+    said.extend(cluster.symptoms.description());
     said.extend(rolling.map(|rolling| rolling.sentence(view)));
     let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
     said.extend(
@@ -166,16 +166,16 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
             .map(|since| format!("no writes for {}", seconds_down(sheet.now.saturating_sub(since)))),
         (row.lost > 0).then(|| format!("{} lost", counted(row.lost, "acknowledged record"))),
     ];
-    let trouble = cluster
-        .troubles
+    let symptom = cluster
+        .symptoms
         .of_partition(partition.index)
-        .map(|trouble| format!(" {}.", trouble.sentence));
+        .map(|symptom| format!(" {}.", symptom.sentence));
     let facts = Vec::from_iter(facts.into_iter().flatten());
     format!(
         "P{}: {}.{}",
         partition.index,
         facts.join(", "),
-        trouble.unwrap_or_default()
+        symptom.unwrap_or_default()
     )
 }
 
@@ -244,14 +244,14 @@ pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
         (blocked > 0).then(|| format!("send() blocks in {blocked}")),
         is_throttled.then(|| "throttled".to_owned()),
     ];
-    let trouble = cluster
-        .troubles
+    let symptom = cluster
+        .symptoms
         .of_producers()
-        .map(|trouble| format!(" {}.", cluster.troubles.summed_up(trouble)));
+        .map(|symptom| format!(" {}.", cluster.symptoms.summed_up(symptom)));
     format!(
         "Producers: {}.{}",
         Vec::from_iter(facts.into_iter().flatten()).join(", "),
-        trouble.unwrap_or_default()
+        symptom.unwrap_or_default()
     )
 }
 

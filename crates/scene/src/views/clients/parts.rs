@@ -71,9 +71,9 @@ pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: No
 }
 
 /// The card of a node, which opens its menu.
-pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, trouble: Option<Ink>) {
+pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
     let (is_down, name) = (!sheet.world.is_there(node), name(sheet, node));
-    sheet.front.extend(signs::card(rect, is_down, trouble));
+    sheet.front.extend(signs::card(rect, is_down, symptom));
     if is_down {
         sheet.say(format!("{name} is down."));
     }

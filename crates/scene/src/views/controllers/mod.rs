@@ -34,12 +34,12 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     }
 }
 
-/// The partition whose records are drawn: the first one with a trouble, or else the first one.
+/// The partition whose records are drawn: the first one with a symptom, or else the first one.
 fn partition<'v>(sheet: &Sheet, view: &'v ClusterView) -> Option<&'v PartitionView> {
-    let troubles = sheet.shown.marked_troubles();
-    let in_trouble = view
+    let symptoms = sheet.shown.marked_symptoms();
+    let with_symptom = view
         .partitions
         .iter()
-        .find(|row| troubles.of_partition(row.index).is_some());
-    in_trouble.or(view.partitions.first())
+        .find(|row| symptoms.of_partition(row.index).is_some());
+    with_symptom.or(view.partitions.first())
 }

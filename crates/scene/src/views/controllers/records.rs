@@ -2,14 +2,14 @@
 
 use super::places::Places;
 use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{Consumer, Mood, Stack, card, cross_sign};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_run::projections::traffic::Samples;
-use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_run::symptom::{Severity, SymptomKind};
 use partitura_words::{counted, grouped};
 
 /// An edge is live for this long after a record.
@@ -19,10 +19,10 @@ const FULL_S: u64 = 36;
 
 pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
     let (traffic, index) = (&sheet.run.projections().traffic, partition.index);
-    let troubles = sheet.shown.marked_troubles();
-    let is_stuck = troubles
+    let symptoms = sheet.shown.marked_symptoms();
+    let is_stuck = symptoms
         .all_of_partition(index)
-        .any(|one| one.kind == TroubleKind::RecordsWait);
+        .any(|one| one.kind == SymptomKind::RecordsWait);
     let leader = partition.leader.and_then(|id| places.broker(id));
     let (x, bottom) = leader.map_or((places.quorum.centre().x, places.way - 14.0), |card| {
         (card.centre().x, card.bottom())
@@ -74,11 +74,11 @@ fn client(
     sheet: &Sheet,
     rect: Rect,
     [long, short]: [&str; 2],
-    trouble: Option<Severity>,
+    symptom: Option<Severity>,
 ) -> (Vec<Shape>, (Point, f64), Rect) {
     let size = sheet.font.min(rect.w / 6.0).max(10.0);
     let name = |text: &str| words_at(rect.centre().x, rect.y + size, size, text).strong().middle();
-    let mut shapes = card(rect, false, trouble.map(trouble_ink));
+    let mut shapes = card(rect, false, symptom.map(severity_ink));
     shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
     let radius = (0.13 * rect.h).min(0.22 * rect.w).min(18.0);
     let centre = Point::new(rect.centre().x, rect.y + 1.9 * size + radius);

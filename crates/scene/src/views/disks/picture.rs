@@ -8,8 +8,8 @@ use super::scene::{DisksScene, Receipts};
 use crate::drawing::{Click, Sheet};
 use crate::palette::NO_RECORD;
 use crate::process::ProcessStatus;
+use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
-use crate::trouble_marks::TroubleMark;
 use partitura_draw::signs::{self, Rule};
 use partitura_draw::{
     Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, words_at,
@@ -54,8 +54,8 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         .for_each(|(all, room)| lamps::draw(sheet, all, &scene.machines, *room));
     let legend = words_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
     sheet.front.push(Ink::Faint.text(legend.fit(scene.size.0)));
-    sheet.trouble_badge(
-        TroubleMark::from_worst(&sheet.shown.marked_troubles()),
+    sheet.symptom_badge(
+        SymptomMark::from_worst(&sheet.shown.marked_symptoms()),
         Point::new(8.0, 9.5),
     );
 }

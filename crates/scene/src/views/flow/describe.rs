@@ -122,8 +122,8 @@ pub(super) fn lane_words(lane: &FlowLane, per_s: f64) -> String {
         Some(records @ ..=-1) => words += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
         _ => {}
     }
-    for trouble in [&lane.closed, &lane.held, &lane.weak].into_iter().flatten() {
-        words += &format!(". {}", trouble.sentence);
+    for symptom in [&lane.closed, &lane.held, &lane.weak].into_iter().flatten() {
+        words += &format!(". {}", symptom.sentence);
     }
     words
 }

@@ -3,7 +3,7 @@
 use super::chart::Axis;
 use super::scene::{Past, Person};
 use crate::process::history::member_state;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
 use partitura_words::time_down;
@@ -21,7 +21,7 @@ pub(crate) struct ChartLane {
     /// `worker-1`, `working`
     pub(crate) notes: Vec<String>,
     /// What is wrong with the member or the partition now. It stands in place of the note `working`.
-    pub(crate) mark: Option<TroubleMark>,
+    pub(crate) mark: Option<SymptomMark>,
     /// The present state of a member.
     pub(crate) does: Option<MemberDoes>,
     /// Whether the process of the member was killed.

@@ -16,7 +16,7 @@ const MIN_WIDTH: f64 = 4.0;
 
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let (reading, window) = sheet.request.choices.chart;
-    let past = Past::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_troubles(), window);
+    let past = Past::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_symptoms(), window);
     let chart = Chart::new(&past, reading, sheet.size.0);
     sheet.grow_to(chart.height);
     let upright = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
@@ -112,18 +112,18 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
 
 /// The name of a lane. That of a member opens its menu.
 fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
-    let (id, trouble) = (format!("groups-lane-{}", lane.id), lane.mark.as_ref());
+    let (id, symptom) = (format!("groups-lane-{}", lane.id), lane.mark.as_ref());
     let said = [&lane.title]
         .into_iter()
         .chain(&lane.notes)
-        .chain(trouble.map(|mark| &mark.sentence));
+        .chain(symptom.map(|mark| &mark.sentence));
     let said = Vec::from_iter(said.map(String::as_str)).join(", ");
     let (Some(number), Some(does)) = (lane.consumer, lane.does) else {
         let label = words_at(rect.x, rect.centre().y, 12.0, &lane.title)
             .strong()
             .fit(rect.w);
         let right = label.bounds().right() + 4.0;
-        let note = trouble.map(|mark| words_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
+        let note = symptom.map(|mark| words_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
         sheet.thing(id, rect, said, Click::NOTHING);
         return [label]
             .into_iter()
@@ -141,12 +141,12 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     };
     let sign = Consumer {
         number: Some(number),
-        trouble: trouble.map(|mark| mark.badge().ink),
+        symptom: symptom.map(|mark| mark.badge().ink),
         ..Consumer::new(mood)
     };
     let mut shapes = sign.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
-    let notes = lane.notes.iter().chain(trouble.map(|mark| &mark.label));
-    let ink = if mood == Mood::Works && trouble.is_none() {
+    let notes = lane.notes.iter().chain(symptom.map(|mark| &mark.label));
+    let ink = if mood == Mood::Works && symptom.is_none() {
         Ink::Soft
     } else {
         sign.ink()

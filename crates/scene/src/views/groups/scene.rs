@@ -4,14 +4,14 @@ use super::described::{self, Printed};
 use super::head::{self, GroupFigure, Rival, rivals};
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, NodeId, PartitionId, ShortMap};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::chart::ChartWindow;
 use partitura_run::projections::reason::Reasons;
-use partitura_run::trouble::{TroubleKind, Troubles};
+use partitura_run::symptom::{SymptomKind, Symptoms};
 use partitura_run::why::Words;
 use std::ops::Range;
 use tiny_sort::stable::{sort, sort_by_key};
@@ -21,8 +21,8 @@ use tiny_sort::stable::{sort, sort_by_key};
 pub struct GroupsScene {
     /// The `group.id` of the shown group.
     pub group: String,
-    /// The worst trouble, beside its name.
-    pub mark: Option<TroubleMark>,
+    /// The worst symptom, beside its name.
+    pub mark: Option<SymptomMark>,
     /// Names and states.
     pub groups: Vec<(String, &'static str)>,
     /// The figures above the chart, from left to right.
@@ -39,7 +39,7 @@ pub struct GroupsScene {
 
 impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn from_run(run: &Run, view: &ClusterView, troubles: &Troubles) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
@@ -47,10 +47,10 @@ impl GroupsScene {
             names: world.world().names(),
             topic: world.topic_id(),
         };
-        let past = Past::from_run(run, view, troubles, ChartWindow::default());
+        let past = Past::from_run(run, view, symptoms, ChartWindow::default());
         let is_of_topic = group.id == world.group().name();
         Self {
-            mark: TroubleMark::from_worst(troubles),
+            mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
             figures: head::figures(group, history, run, &past.places, view.now_us),
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
@@ -115,7 +115,7 @@ pub struct Person {
     /// Its state in words, more precise than `does`: `200 ms each`.
     pub state: String,
     /// What is wrong with it, or with its partitions.
-    pub mark: Option<TroubleMark>,
+    pub mark: Option<SymptomMark>,
 }
 
 /// A rebalance with its reason.
@@ -141,7 +141,7 @@ pub struct Past {
     /// All partitions that have had an owner, ascending, with their names.
     pub places: Vec<(PartitionId, String)>,
     /// What is wrong with them now.
-    pub marks: ShortMap<PartitionId, TroubleMark>,
+    pub marks: ShortMap<PartitionId, SymptomMark>,
     /// Which member has owned which partition, ascending.
     pub rows: Vec<(u8, PartitionId)>,
     /// In the order of their ends.
@@ -154,7 +154,7 @@ pub struct Past {
 
 impl Past {
     /// That of the group in `view`.
-    pub(crate) fn from_run(run: &Run, view: &ClusterView, troubles: &Troubles, window: ChartWindow) -> Self {
+    pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let history = world
             .group_key(&group.id)
@@ -167,7 +167,7 @@ impl Past {
             let people = history.present_spells().map(|spell| {
                 let consumer = view.consumers.iter().find(|one| one.node.number() == spell.consumer);
                 Person {
-                    mark: troubles.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
+                    mark: symptoms.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
                     ..person(spell.consumer, spell.does, consumer, group)
                 }
             });
@@ -185,8 +185,8 @@ impl Past {
         let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
         let marks = of_topic.filter_map(|(place, _)| {
             // A missing replica does not concern the group.
-            let trouble = troubles.of_partition(place.index)?;
-            (trouble.kind != TroubleKind::UnderReplicated).then(|| (*place, trouble.into()))
+            let symptom = symptoms.of_partition(place.index)?;
+            (symptom.kind != SymptomKind::UnderReplicated).then(|| (*place, symptom.into()))
         });
         past.marks = marks.collect();
         past

@@ -3,7 +3,7 @@
 use super::words;
 use partitura_draw::KeyMark;
 use partitura_keys::{KeyAt, KeyPartitions, Keys, Skew, shares};
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 use partitura_words::{counted, percent_exact, ratio_rounded};
 
 /// The row of one partition.

@@ -6,8 +6,8 @@ use super::worker::{Worker, WorkerState, share_passed};
 use super::{MAX_LANES, producer};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -15,7 +15,7 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_run::projections::failed_records::BlockingRecord;
 use partitura_run::projections::traffic::Handler;
-use partitura_run::trouble::TroubleArea;
+use partitura_run::symptom::SymptomArea;
 use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
@@ -85,9 +85,9 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
 
 /// All partitions, or else the worst ones.
 fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v PartitionView> {
-    let troubles = sheet.shown.marked_troubles();
+    let symptoms = sheet.shown.marked_symptoms();
     let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
-    sort_by_cached_key(&mut partitions, |partition| rank(partition, &troubles));
+    sort_by_cached_key(&mut partitions, |partition| rank(partition, &symptoms));
     partitions.truncate(MAX_LANES);
     sort_by_key(&mut partitions, |partition| partition.index);
     partitions
@@ -181,11 +181,11 @@ impl<'r> Lane<'r> {
         row.layer(sheet, &format!("lane-{index}"), ground);
 
         let mut shapes = Vec::new();
-        let troubles = sheet.shown.marked_troubles();
-        let trouble = troubles.of_partition_in(index, TroubleArea::Reading);
-        if self.waiting() >= MIN_PILE || trouble.is_some() && self.waiting() > 0 {
+        let symptoms = sheet.shown.marked_symptoms();
+        let symptom = symptoms.of_partition_in(index, SymptomArea::Reading);
+        if self.waiting() >= MIN_PILE || symptom.is_some() && self.waiting() > 0 {
             let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
-            let ink = trouble.map_or(Ink::Warn, |trouble| trouble_ink(trouble.severity));
+            let ink = symptom.map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
             shapes.extend(pile_ground(Rect::new(left, rect.y, right - left, rect.h), ink));
         }
         let state = |offset: u64| match self.blocking {

@@ -3,14 +3,14 @@
 use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
 use crate::process::ProcessStatus;
-use crate::trouble_marks::TopicMarks;
+use crate::symptom_marks::TopicMarks;
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, GroupView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setup;
 use partitura_run::Run;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_words::{counted, grouped};
 
 /// The topic at one moment.
@@ -78,7 +78,7 @@ pub const GROUPS: usize = 4;
 impl TopicBand {
     /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
-    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, troubles: &Troubles) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, symptoms: &Symptoms) -> Self {
         let world = run.focus();
         let shown = &*world.group().consumer.group;
         let groups: Vec<&GroupView> = groups(view, world.setup());
@@ -93,7 +93,7 @@ impl TopicBand {
             kept: logs.iter().map(|log| log.end().saturating_sub(log.start())).sum(),
             rows: view.partitions.iter().zip(&logs).take(ROWS).map(row).collect(),
             marks: TopicMarks::new(
-                troubles,
+                symptoms,
                 view.partitions.iter().take(ROWS).map(|partition| partition.index),
             ),
             partitions: view.partitions.len(),

@@ -9,7 +9,7 @@ use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 
 fn wide(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Regions, WIDE)
@@ -175,7 +175,7 @@ fn the_headline_of_the_way_back_names_no_part_that_the_picture_lacks() {
     let mut wrong = Vec::new();
     for at_ms in (50_850..56_200).step_by(100) {
         go_to(&mut playback, at_ms * 1_000);
-        let line = StatusLine::from_playback(&playback, Side::Left, &Troubles::from_run(playback.run()));
+        let line = StatusLine::from_playback(&playback, Side::Left, &Symptoms::from_run(playback.run()));
         let line = line.filter(|line| line.text.contains("P0") || line.text.contains("onsumer 2"));
         wrong.extend(line.map(|line| (at_ms, line.text)));
     }

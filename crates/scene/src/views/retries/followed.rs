@@ -214,11 +214,11 @@ pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
             JourneyWhat::SentOn { to, .. } => match to {
                 Destination::Main | Destination::Output(_) => (MarkKind::You, "sent back".to_owned()),
                 Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
-                Destination::DeadLetters => (MarkKind::Trouble, "a dead letter".to_owned()),
+                Destination::DeadLetters => (MarkKind::Symptom, "a dead letter".to_owned()),
             },
-            JourneyWhat::CopyFailed(_) => (MarkKind::Trouble, "its copy fails".to_owned()),
-            JourneyWhat::Crashed => (MarkKind::Trouble, "kills its consumer".to_owned()),
-            JourneyWhat::Skipped => (MarkKind::Trouble, "skipped".to_owned()),
+            JourneyWhat::CopyFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
+            JourneyWhat::Crashed => (MarkKind::Symptom, "kills its consumer".to_owned()),
+            JourneyWhat::Skipped => (MarkKind::Symptom, "skipped".to_owned()),
             JourneyWhat::Processed => (MarkKind::Stable, "processed".to_owned()),
         };
         Some(Mark {

@@ -7,15 +7,15 @@ use super::model::{Halt, Model, Reader};
 use super::registry::cache;
 use super::writer::origin;
 use crate::drawing::{Click, Sheet};
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{Consumer, Mood, card, lane, tick_sign};
 use partitura_draw::{Ink, Point, Rect, words_at};
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_words::{counted, grouped};
 
 impl Reader<'_> {
-    fn trouble(&self) -> Option<Severity> {
+    fn symptom(&self) -> Option<Severity> {
         self.halt.map(|halt| match halt {
             Halt::Waits => Severity::Warning,
             Halt::Misfit => Severity::Fault,
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
-    let mut shapes = lane(rect, reader.trouble().map(trouble_ink));
+    let mut shapes = lane(rect, reader.symptom().map(severity_ink));
     let title = words_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
     if let Some(halt) = reader.halt {
@@ -52,7 +52,7 @@ fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, reader, slots, font) = (layout.reader, &model.reader, &layout.slots, sheet.font);
     let (name, y) = (model.topic.group().name(), rect.y + 0.55 * layout.title);
-    let mut shapes = card(rect, reader.consumer.is_none(), reader.trouble().map(trouble_ink));
+    let mut shapes = card(rect, reader.consumer.is_none(), reader.symptom().map(severity_ink));
     let (mood, radius) = (reader.consumer.map_or(Mood::Crashed, |_| Mood::Works), 0.62 * font);
     let centre = Point::new(rect.x + layout.padding + radius, y + 1.0);
     shapes.extend(Consumer::new(mood).shapes(centre, radius));

@@ -10,7 +10,7 @@ use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::trouble::{TroubleKind, Troubles};
+use partitura_run::symptom::{SymptomKind, Symptoms};
 use partitura_run::why::ChainLink;
 
 const SECOND: u64 = 1_000_000;
@@ -61,8 +61,8 @@ fn is_exception(fact: &Fact) -> bool {
 }
 
 fn refusal(playback: &Playback) -> Option<String> {
-    let troubles = Troubles::from_run(playback.runs().or_left(Side::Left));
-    troubles.of_kind(TroubleKind::Refused).map(|own| own.sentence.clone())
+    let symptoms = Symptoms::from_run(playback.runs().or_left(Side::Left));
+    symptoms.of_kind(SymptomKind::Refused).map(|own| own.sentence.clone())
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::symptom_marks::severity_ink;
 use crate::target::{SystemPart, Target};
-use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_lesson::ViewId;
 use partitura_words::counted;
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if strip.h == 0.0 {
         return;
     }
-    let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
+    let (view, symptoms, world) = (sheet.shown.view.clone(), sheet.shown.marked_symptoms(), sheet.world);
     // In a challenge the number of brokers is a part of the design, and no action.
     let has_button = sheet.shown.details.is_free() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
@@ -56,14 +56,14 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         } else {
             status.broker_words(broker)
         };
-        let trouble = troubles.of_broker(broker.id).map(|trouble| trouble.severity);
+        let symptom = symptoms.of_broker(broker.id).map(|symptom| symptom.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
-        shapes.extend(signs::card(rect, has_crashed, trouble.map(trouble_ink)));
+        shapes.extend(signs::card(rect, has_crashed, symptom.map(severity_ink)));
         let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
-            trouble
-                .map_or(Ink::Soft, trouble_ink)
+            symptom
+                .map_or(Ink::Soft, severity_ink)
                 .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
         );
         let name = format!("broker {}", broker.id.0);

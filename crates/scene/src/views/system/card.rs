@@ -2,7 +2,7 @@
 
 use super::graph::Node;
 use crate::drawing::{Click, Sheet};
-use crate::trouble_marks::{TroubleMark, trouble_ink};
+use crate::symptom_marks::{SymptomMark, severity_ink};
 use partitura_draw::signs::Pile;
 use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{NodeId, Offset};
@@ -10,7 +10,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_run::projections::system::RegionTraffic;
 use partitura_run::projections::traffic::RecordId;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
 /// What a row stands for.
@@ -64,7 +64,7 @@ pub(super) struct Heading {
     /// What it is or does, in a few words.
     pub(super) note: String,
     /// What is wrong with it. It takes the place of the note.
-    pub(super) mark: Option<TroubleMark>,
+    pub(super) mark: Option<SymptomMark>,
     pub(super) is_down: bool,
     /// How it is doing, for the tooltip and the description.
     pub(super) facts: Vec<String>,
@@ -143,10 +143,10 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// What is wrong with a topic and a group. Only east has troubles.
-    pub(super) fn troubles(&self, focus: Focus) -> Rc<Troubles> {
+    /// What is wrong with a topic and a group. Only east has symptoms.
+    pub(super) fn symptoms(&self, focus: Focus) -> Rc<Symptoms> {
         match self.node.region {
-            Region::East => self.sheet.shown.marked_troubles_of(self.sheet.run, focus),
+            Region::East => self.sheet.shown.marked_symptoms_of(self.sheet.run, focus),
             Region::West => Rc::default(),
         }
     }
@@ -158,8 +158,8 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// Draws the box behind all that is there, and the heading.
     pub(super) fn frame(&mut self, heading: Heading) {
-        let trouble = heading.mark.as_ref().map(|mark| mark.severity);
-        let frame = signs::card(self.ports.rect, heading.is_down, trouble.map(trouble_ink));
+        let symptom = heading.mark.as_ref().map(|mark| mark.severity);
+        let frame = signs::card(self.ports.rect, heading.is_down, symptom.map(severity_ink));
         self.shapes.splice(0..0, frame);
         self.head(self.ports.rect.y, heading);
     }
@@ -183,7 +183,7 @@ impl<'c, 'w> Card<'c, 'w> {
             self.shapes.push(match &heading.mark {
                 Some(mark) => {
                     let text = format!("{} {}", mark.severity.sign(), mark.label);
-                    trouble_ink(mark.severity).text(note(text).strong().fit(body.w))
+                    severity_ink(mark.severity).text(note(text).strong().fit(body.w))
                 }
                 None => Ink::Soft.text(note(heading.note.clone()).fit(body.w)),
             });

@@ -7,8 +7,8 @@ use super::topics::{click, half_pile, longest_log, positions};
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
 use crate::real_clients::{SHORT_NAME, client_name, member_names};
+use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::{cross_sign, striped};
 use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::{Operation, StreamRefusal};
@@ -20,7 +20,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::{Party, Passage};
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_words::{capitalised, counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
@@ -36,7 +36,7 @@ struct Member<'w> {
 /// If other groups read the same topic, its lanes cannot say whose pile they have. So each consumer shows its own.
 pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
-    let (name, application, troubles) = (group.group().name(), &group.group().application, card.troubles(group));
+    let (name, application, symptoms) = (group.group().name(), &group.group().application, card.symptoms(group));
     let (positions, view) = (positions(group), card.sheet.shown.view.clone());
     let waiting_for = |number: u8| -> u64 {
         let own = positions
@@ -67,7 +67,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             busy: (app.processing_us() > 0).then(|| {
                 (per_s * app.processing_us() as f64 / 1e6 / f64::from(app.config().application.workers)).min(1.0)
             }),
-            severity: troubles.of_node(node).map(|trouble| trouble.severity),
+            severity: symptoms.of_node(node).map(|symptom| symptom.severity),
             notice: app
                 .restore_progress()
                 .map(|_| "restores".to_owned())
@@ -131,9 +131,9 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         Operation::Map => "stream step",
     };
     card.frame(Heading {
-        mark: troubles
+        mark: symptoms
             .of_group()
-            .map(TroubleMark::from)
+            .map(SymptomMark::from)
             .or_else(|| standstill(group).filter(|_| card.may_tell())),
         is_down,
         facts,
@@ -142,7 +142,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
 }
 
 /// Why an application does not work although its group is healthy.
-fn standstill(group: Focus) -> Option<TroubleMark> {
+fn standstill(group: Focus) -> Option<SymptomMark> {
     let (label, sentence) = if group.own_apps().any(|(_, app)| app.waits_for_schema()) {
         ("no schema", "It waits for the registry.")
     } else {
@@ -155,7 +155,7 @@ fn standstill(group: Focus) -> Option<TroubleMark> {
             ),
         }
     };
-    Some(TroubleMark {
+    Some(SymptomMark {
         severity: Severity::Fault,
         label: label.to_owned(),
         sentence: sentence.to_owned(),
@@ -270,7 +270,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
         if member.waiting > 4 {
             let (waiting, ink) = (
                 member.waiting as f64,
-                member.look.severity.map_or(Ink::Warn, trouble_ink),
+                member.look.severity.map_or(Ink::Warn, severity_ink),
             );
             let length = strip.w * waiting / (waiting + half_pile(card.focus));
             card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
@@ -299,7 +299,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
     }
 }
 
-/// In a single row, each consumer is a small disc. One in trouble has a cross.
+/// In a single row, each consumer is a small disc. One affected has a cross.
 fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
     let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
     for (place, Member { look, .. }) in members.iter().enumerate() {
@@ -308,7 +308,7 @@ fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
             0.38 * pitch,
         );
         match look.severity {
-            Some(severity) => card.shapes.extend(cross_sign(centre, radius, trouble_ink(severity))),
+            Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity_ink(severity))),
             None if look.status.runs() && look.has_partitions => {
                 card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius));
             }

@@ -1,13 +1,13 @@
 //! A lane of a card, with the pile of records that wait in it. It has the scale and the bar of *Flow*.
 
 use super::card::{Card, Row, RowOf};
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use partitura_draw::signs::{Pile, striped};
 use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::projections::traffic::RecordId;
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_words::grouped;
 
 /// What a lane shows.
@@ -21,7 +21,7 @@ pub(super) struct Lane<'w> {
     /// The records of its log, also those that were read. They are drawn behind the pile.
     pub(super) kept: u64,
     pub(super) records: Records<'w>,
-    pub(super) trouble: Option<Severity>,
+    pub(super) symptom: Option<Severity>,
 }
 
 /// Where the records of a pile are found.
@@ -42,7 +42,7 @@ impl Lane<'_> {
             again: 0,
             kept: 0,
             records: Records::Listed(records.take(MAX_TILES).collect()),
-            trouble: None,
+            symptom: None,
         }
     }
 }
@@ -70,7 +70,7 @@ impl Card<'_, '_> {
 
     fn lane(&mut self, lane: &Lane, rect: Rect, half: f64) {
         let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
-        self.shapes.extend(signs::lane(rect, lane.trouble.map(trouble_ink)));
+        self.shapes.extend(signs::lane(rect, lane.symptom.map(severity_ink)));
         let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
         let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();
         let left = if has_label {
@@ -117,7 +117,7 @@ impl Card<'_, '_> {
         let has_count = lane.waiting > scale.tiles && rect.h >= 13.0 && count.bounds().x > left;
         let free = (left, if has_count { count.bounds().x - 6.0 } else { end });
         self.shapes
-            .extend(has_count.then(|| lane.trouble.map_or(Ink::Soft, trouble_ink).text(count)));
+            .extend(has_count.then(|| lane.symptom.map_or(Ink::Soft, severity_ink).text(count)));
         self.ports.rows.push(Row {
             of: lane.of,
             rect,

@@ -4,8 +4,8 @@ use super::card::{Card, Heading};
 use super::topics::click;
 use crate::rates::rate_words;
 use crate::real_clients::{and_more, client_name};
+use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::sim::Focus;
@@ -24,18 +24,18 @@ pub(super) fn real_names(topic: Focus) -> Option<String> {
 }
 
 pub(super) fn draw(card: &mut Card) {
-    let (topic, troubles) = (card.focus, card.troubles(card.focus));
+    let (topic, symptoms) = (card.focus, card.symptoms(card.focus));
     let (setup, writes) = (topic.topic(), topic.writes());
-    let stuck: u64 = if troubles.is_empty() {
+    let stuck: u64 = if symptoms.is_empty() {
         0
     } else {
         (0..topic.partition_count())
-            .map(|index| troubles.waiting_for(index))
+            .map(|index| symptoms.waiting_for(index))
             .sum()
     };
-    let mark = troubles.of_producers().map(|trouble| TroubleMark {
-        sentence: troubles.summed_up(trouble),
-        ..trouble.into()
+    let mark = symptoms.of_producers().map(|symptom| SymptomMark {
+        sentence: symptoms.summed_up(symptom),
+        ..symptom.into()
     });
     let (real, producers) = (
         real_names(topic),
@@ -47,7 +47,7 @@ pub(super) fn draw(card: &mut Card) {
         let pile = Rect::new(room.right() - length, room.centre().y, length, room.h / 2.0);
         card.shapes.extend(striped(
             pile,
-            mark.as_ref().map_or(Ink::Warn, |mark| trouble_ink(mark.severity)),
+            mark.as_ref().map_or(Ink::Warn, |mark| severity_ink(mark.severity)),
         ));
         room.h = room.h / 2.0 - 2.0;
     }

@@ -7,8 +7,8 @@ use super::lanes::Lane;
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
-use crate::trouble_marks::TroubleMark;
 use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
@@ -16,7 +16,7 @@ use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::Party;
 use partitura_run::projections::traffic::RecordId;
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_words::{capitalised, counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
@@ -84,7 +84,7 @@ fn note(card: &Card, system: System) -> String {
 }
 
 /// What is wrong with a system that runs.
-fn mark(card: &Card, system: System) -> Option<TroubleMark> {
+fn mark(card: &Card, system: System) -> Option<SymptomMark> {
     let world = card.focus.world();
     let label = match system {
         System::Service => world
@@ -100,7 +100,7 @@ fn mark(card: &Card, system: System) -> Option<TroubleMark> {
         System::Connect => world.connect()?.has_failed().then(|| "its task has failed".to_owned()),
         _ => None,
     }?;
-    Some(TroubleMark {
+    Some(SymptomMark {
         severity: Severity::Fault,
         sentence: capitalised(&label),
         label,
@@ -134,7 +134,7 @@ pub(super) fn draw_sink(card: &mut Card) {
         .setup()
         .writers_of(group.topic)
         .any(|writer| group.setup().stream_of(writer).has_counts());
-    heading.mark = (effects.repeated > 0 && !name.is_empty() && !has_counts).then(|| TroubleMark {
+    heading.mark = (effects.repeated > 0 && !name.is_empty() && !has_counts).then(|| SymptomMark {
         severity: Severity::Fault,
         label: format!("{} twice", grouped(effects.repeated)),
         sentence: "Records that came again have had a second effect.".to_owned(),

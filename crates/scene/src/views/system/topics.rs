@@ -6,8 +6,8 @@ use super::lanes::{Lane, Records, records_between};
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::usual_rate;
+use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
-use crate::trouble_marks::TroubleMark;
 use partitura_engine::apps::application::{Restore, Role};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
@@ -17,7 +17,7 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::{Party, Passage};
-use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
+use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
@@ -68,7 +68,7 @@ struct Reader<'n, 'w> {
     node: &'n Node<'w>,
     positions: Vec<(PartitionId, Offset, u8)>,
     restored: Option<f64>,
-    troubles: Rc<Troubles>,
+    symptoms: Rc<Symptoms>,
 }
 
 impl Reader<'_, '_> {
@@ -115,27 +115,27 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             node,
             positions: positions(node.focus),
             restored: restored_share(node.focus, Restore::Replay),
-            troubles: match node.part {
-                Part::Group => card.troubles(topic.world().on(topic.topic, node.focus.group)),
+            symptoms: match node.part {
+                Part::Group => card.symptoms(topic.world().on(topic.topic, node.focus.group)),
                 _ => Rc::default(),
             },
         })
         .collect();
     let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
-    let (id, count, troubles) = (topic.topic_id(), topic.partition_count(), card.troubles(topic));
+    let (id, count, symptoms) = (topic.topic_id(), topic.partition_count(), card.symptoms(topic));
     let (mut lanes, mut kept) = (Vec::new(), 0);
     for id in (0..count).filter_map(|index| Some(id?.partition_at(index))) {
         let Some(replica) = longest_log(topic.world(), id) else {
             continue;
         };
         let mut lane = lane(card, id, replica, &readers, restored);
-        let own = troubles
+        let own = symptoms
             .all_of_partition(id.index)
-            .filter(|trouble| trouble.kind.area() != TroubleArea::Reading);
-        lane.trouble = own
-            .map(|trouble| trouble.severity)
+            .filter(|symptom| symptom.kind.area() != SymptomArea::Reading);
+        lane.symptom = own
+            .map(|symptom| symptom.severity)
             .find(|severity| *severity == Severity::Fault)
-            .or(lane.trouble);
+            .or(lane.symptom);
         kept += replica.log().records();
         lanes.push(lane);
     }
@@ -147,7 +147,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         if let RowOf::Partition(index) = lane.of {
             lane.label = format!("P{index}");
         }
-        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.trouble.is_none() {
+        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.symptom.is_none() {
             lane.waiting = 0;
         }
     }
@@ -180,31 +180,31 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
     facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
     card.frame(Heading {
-        mark: own_mark(&troubles),
+        mark: own_mark(&symptoms),
         facts,
         ..Heading::new(&topic.topic().name, note, click(card))
     });
 }
 
 /// Waiting records are on the card of the producers, and a lag is on that of its group.
-fn own_mark(troubles: &Troubles) -> Option<TroubleMark> {
-    let is_own = |trouble: &&Trouble| {
-        !trouble.partitions.is_empty()
-            && trouble.kind != TroubleKind::RecordsWait
-            && trouble.kind.area() != TroubleArea::Reading
+fn own_mark(symptoms: &Symptoms) -> Option<SymptomMark> {
+    let is_own = |symptom: &&Symptom| {
+        !symptom.partitions.is_empty()
+            && symptom.kind != SymptomKind::RecordsWait
+            && symptom.kind.area() != SymptomArea::Reading
     };
-    troubles.iter().find(is_own).map(TroubleMark::from)
+    symptoms.iter().find(is_own).map(SymptomMark::from)
 }
 
 /// One lane has the records of all these topics.
 pub(super) fn draw_internal(card: &mut Card) {
     let topics: Vec<Focus> = card.node.folded().collect();
     let logs = topics.iter().flat_map(|topic| topic.longest_logs());
-    let marks = topics.iter().filter_map(|topic| own_mark(&card.troubles(*topic)));
+    let marks = topics.iter().filter_map(|topic| own_mark(&card.symptoms(*topic)));
     let mark = marks.min_by_key(|mark| mark.severity);
     let lane = Lane {
         kept: logs.map(|replica| replica.log().records()).sum(),
-        trouble: mark.as_ref().map(|mark| mark.severity),
+        symptom: mark.as_ref().map(|mark| mark.severity),
         ..Lane::listing(RowOf::Rest, String::new(), 0, std::iter::empty())
     };
     card.lanes(&[lane], 40.0);
@@ -244,7 +244,7 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
         Some(_) => end - front,
         None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
     };
-    let trouble = slowest.and_then(|(_, reader)| reader.troubles.of_partition_in(id.index, TroubleArea::Reading));
+    let symptom = slowest.and_then(|(_, reader)| reader.symptoms.of_partition_in(id.index, SymptomArea::Reading));
     Lane {
         of: RowOf::Partition(id.index),
         label: String::new(),
@@ -252,7 +252,7 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
         again: reached.saturating_sub(front).min(waiting),
         kept: log.records(),
         records: Records::Log(log, front, end),
-        trouble: trouble.map(|trouble| trouble.severity),
+        symptom: symptom.map(|symptom| symptom.severity),
     }
 }
 
@@ -261,11 +261,11 @@ fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
     // Small piles come and go all the time, and must not reorder the lanes.
     let size = |lane: &Lane| lane.waiting.max(31).ilog2();
     sort_by_key(lanes, |lane| {
-        (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(size(lane)))
+        (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(size(lane)))
     });
     let others = lanes.len() + 1 - most;
     sort_by_key(&mut lanes[most - 1..], |lane| {
-        (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(lane.waiting))
+        (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(lane.waiting))
     });
     lanes.truncate(most);
     if let Some(last) = lanes.last_mut() {
@@ -307,7 +307,7 @@ pub(super) fn draw_dead_letters(card: &mut Card) {
         .iter()
         .map(|failed| (failed.subject, failed.sequence));
     let lane = Lane {
-        trouble: (retries.dead > 0 && card.may_tell()).then_some(Severity::Warning),
+        symptom: (retries.dead > 0 && card.may_tell()).then_some(Severity::Warning),
         ..Lane::listing(RowOf::Rest, String::new(), retries.dead, letters)
     };
     card.lanes(&[lane], 40.0);

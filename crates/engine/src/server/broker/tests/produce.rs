@@ -1,4 +1,4 @@
-//! Responses to a producer when replication is in trouble.
+//! Responses to a producer when replication is affected.
 
 use super::lab::Lab;
 use super::{PARTITION, SECOND, batch, state};

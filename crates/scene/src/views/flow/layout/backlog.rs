@@ -1,7 +1,7 @@
 //! Records that wait in front of `send()`, because the producer's buffer is full.
 
 use super::FlowScene;
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use partitura_draw::{Ink, PathData, Rect, Shape, signs, words_at};
 use partitura_words::grouped;
 
@@ -14,9 +14,9 @@ impl FlowScene {
         }
         let ink = self
             .model
-            .producers_trouble
+            .producers_symptom
             .as_ref()
-            .map_or(Ink::Warn, |trouble| trouble_ink(trouble.severity));
+            .map_or(Ink::Warn, |symptom| severity_ink(symptom.severity));
         let (share, count) = (
             backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
             grouped(backlog),

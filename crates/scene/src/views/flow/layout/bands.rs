@@ -5,8 +5,8 @@ use super::suffixes::pill;
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::rate_words;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::Mover;
@@ -225,8 +225,8 @@ impl FlowScene {
         } else {
             Ink::Edge
         };
-        let trouble = self.model.producers_trouble.as_ref().filter(|_| !self.model.has_keys);
-        let bar = trouble.map_or(ink, |trouble| trouble_ink(trouble.severity));
+        let symptom = self.model.producers_symptom.as_ref().filter(|_| !self.model.has_keys);
+        let bar = symptom.map_or(ink, |symptom| severity_ink(symptom.severity));
         let mut shapes = vec![
             bar.fill()
                 .rect(around(Point::new(columns.source - 2.0, y), 5.0, width.max(7.0)), 2.0),
@@ -238,7 +238,7 @@ impl FlowScene {
                 true => (Point::new(columns.source - 12.0, y), 6.5),
                 false => (Point::new(x + 16.0, y - 38.0), 16.0),
             };
-            shapes.extend(signs::producer(centre, radius, trouble.map_or(Ink::Soft, |_| bar)));
+            shapes.extend(signs::producer(centre, radius, symptom.map_or(Ink::Soft, |_| bar)));
             self.kept_clear.push(around(centre, 2.0 * radius, 2.0 * radius));
         }
         if source.subject.is_some() {

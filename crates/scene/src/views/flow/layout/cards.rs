@@ -2,8 +2,8 @@
 
 use super::FlowScene;
 use crate::drawing::Click;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::consumer_words;
 use crate::views::flow::model::FlowConsumer;
@@ -12,7 +12,7 @@ use crate::views::flow::record::{FlowRecord, PlacedRecord};
 use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood, Workers};
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
-use partitura_run::trouble::Heat;
+use partitura_run::symptom::Heat;
 
 use partitura_lesson::ViewId;
 
@@ -152,7 +152,7 @@ fn card_of(consumer: &FlowConsumer, busy: Option<f64>) -> ConsumerCard {
             busy,
             is_hot: Heat::from_load(busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
             timeout: left,
-            trouble: consumer.severity.map(trouble_ink),
+            symptom: consumer.severity.map(severity_ink),
             ..Consumer::new(consumer.mood)
         },
         name: consumer.name.clone(),

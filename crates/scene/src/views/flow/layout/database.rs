@@ -1,7 +1,7 @@
 //! The database that the consumers write to. A duplicate is stored again, or bounces off.
 
 use super::FlowScene;
-use crate::trouble_marks::intended_symptom_ink;
+use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
 use partitura_draw::signs::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};

@@ -1,11 +1,11 @@
 //! A lane that takes no records is shut, and they pile up in front of it.
 
 use super::{FlowScene, PlacedLane};
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_words::grouped;
 
 impl FlowScene {
@@ -13,7 +13,7 @@ impl FlowScene {
         let severity = lane.closed.as_ref().map(|closed| closed.severity);
         let (rect, ink, y) = (
             placed.rect,
-            severity.map_or(Ink::Soft, trouble_ink),
+            severity.map_or(Ink::Soft, severity_ink),
             placed.rect.centre().y,
         );
         let mut shapes = Vec::new();

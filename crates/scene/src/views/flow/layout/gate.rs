@@ -2,7 +2,7 @@
 
 use super::FlowScene;
 use crate::drawing::Click;
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 use partitura_lesson::ViewId;
 
@@ -14,8 +14,8 @@ impl FlowScene {
         let bottom = columns.keys_bottom + columns.rows.0 - top;
         let gate = Rect::new(columns.gate.0, top, columns.gate.1 - columns.gate.0, bottom - top);
         let model = self.model.clone();
-        let trouble = model.producers_trouble.as_ref();
-        let edge = trouble.map_or(Ink::Edge, |trouble| trouble_ink(trouble.severity));
+        let symptom = model.producers_symptom.as_ref();
+        let edge = symptom.map_or(Ink::Edge, |symptom| severity_ink(symptom.severity));
         let mut mesh = PathData::default();
         for row in 0..((gate.h - 8.0) / 11.0) as usize {
             let y = gate.y + 6.0 + 11.0 * row as f64;
@@ -25,7 +25,7 @@ impl FlowScene {
         let mut shapes = vec![
             Ink::Panel.fill().faded(0.72).rect(gate, 7.0),
             Ink::Edge.stroke(1.0).faded(0.55).path(mesh),
-            edge.stroke(if trouble.is_some() { 2.0 } else { 1.0 }).rect(gate, 7.0),
+            edge.stroke(if symptom.is_some() { 2.0 } else { 1.0 }).rect(gate, 7.0),
         ];
         // The steps below the picture are what happens in the gate.
         if let Some(x) = model.hash_stem() {
@@ -49,9 +49,9 @@ impl FlowScene {
             shapes.extend(hash_sign(Point::new(middle.x, y), radius));
         }
         self.add_layer("gate", shapes);
-        let words = trouble.map_or_else(
+        let words = symptom.map_or_else(
             || format!("The producers choose a partition: {}", self.model.partitioner()),
-            |trouble| trouble.sentence.clone(),
+            |symptom| symptom.sentence.clone(),
         );
         self.add_thing("hash".to_owned(), Click::to(ViewId::Keys.into()), gate, words, None);
     }

@@ -3,12 +3,12 @@
 use super::FlowScene;
 use crate::destination::Destination;
 use crate::drawing::Click;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::model::{FlowModel, Tail};
 use partitura_draw::{Ink, Point, Rect, words};
 use partitura_lesson::ViewId;
-use partitura_run::trouble::{Trouble, TroubleArea};
+use partitura_run::symptom::{Symptom, SymptomArea};
 
 /// The heading of a column. A click leads to the view that has more about it.
 struct ColumnHead {
@@ -20,8 +20,8 @@ struct ColumnHead {
     text: String,
     /// Where it leads, and what is there.
     leads: Option<(Destination, &'static str)>,
-    /// The worst trouble that has no shape in the picture, such as a broker that is down.
-    mark: Option<TroubleMark>,
+    /// The worst symptom that has no shape in the picture, such as a broker that is down.
+    mark: Option<SymptomMark>,
 }
 
 impl FlowScene {
@@ -100,11 +100,11 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
     } else {
         format!("Partitions of {}", model.topic)
     };
-    let has_no_shape = |trouble: &&Trouble| {
-        matches!(trouble.kind.area(), TroubleArea::Cluster | TroubleArea::Systems)
-            || trouble.partitions.is_empty() && trouble.nodes.is_empty()
+    let has_no_shape = |symptom: &&Symptom| {
+        matches!(symptom.kind.area(), SymptomArea::Cluster | SymptomArea::Systems)
+            || symptom.partitions.is_empty() && symptom.nodes.is_empty()
     };
-    let mark = model.troubles.iter().find(has_no_shape).map(TroubleMark::from);
+    let mark = model.symptoms.iter().find(has_no_shape).map(SymptomMark::from);
     heads.push(ColumnHead {
         mark,
         ..head("lanes", columns.lane, topic, to_brokers)

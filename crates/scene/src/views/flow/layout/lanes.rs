@@ -4,8 +4,8 @@ use super::{FlowScene, PlacedBand};
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::rate_words;
+use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
@@ -157,14 +157,14 @@ impl FlowScene {
             };
             shapes.extend([under(6.0), under(3.0)]);
         }
-        let trouble = [&lane.held, &lane.closed]
+        let symptom = [&lane.held, &lane.closed]
             .into_iter()
             .flatten()
-            .map(|trouble| trouble.severity)
+            .map(|symptom| symptom.severity)
             .min();
-        shapes.extend(signs::lane(rect, trouble.map(trouble_ink)));
-        if let Some(weak) = lane.weak.as_ref().filter(|_| trouble.is_none()) {
-            shapes.push(trouble_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
+        shapes.extend(signs::lane(rect, symptom.map(severity_ink)));
+        if let Some(weak) = lane.weak.as_ref().filter(|_| symptom.is_none()) {
+            shapes.push(severity_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }
         let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);
         let x = rect.x + if is_narrow { 5.0 } else { 11.0 };

@@ -1,7 +1,7 @@
 //! The position and the committed offset of a lane. What lies between them is what a crash repeats, or skips.
 
 use super::{FlowScene, PlacedLane};
-use crate::trouble_marks::intended_symptom_ink;
+use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Rect, Shape, signs, words_at};

@@ -1,11 +1,11 @@
 //! The records that wait in a lane, and their number.
 
 use super::{FlowScene, PlacedLane};
-use crate::trouble_marks::trouble_ink;
+use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::{Ink, Point, Rect, Shape, words_at};
-use partitura_run::trouble::TroubleKind;
+use partitura_run::symptom::SymptomKind;
 use partitura_words::{grouped, seconds_down};
 
 impl FlowScene {
@@ -65,26 +65,26 @@ impl FlowScene {
 
     /// The number beside the pile, or on it if the pile is long.
     fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
-        let trouble = lane
+        let symptom = lane
             .held
             .as_ref()
             .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
-        let ink = trouble.map_or(Ink::Soft, |trouble| trouble_ink(trouble.severity));
+        let ink = symptom.map_or(Ink::Soft, |symptom| severity_ink(symptom.severity));
         let count = grouped(lane.waiting);
-        let texts = match trouble {
+        let texts = match symptom {
             _ if lane.partition.is_none() && lane.waiting > 0 => {
                 vec![format!("at most {count} wait in each"), format!("≤ {count}")]
             }
-            Some(trouble) if lane.waiting <= placed.scale.tiles + 5 => vec![trouble.kind.label().to_owned()],
-            Some(trouble) if trouble.kind == TroubleKind::LagGrows => {
+            Some(symptom) if lane.waiting <= placed.scale.tiles + 5 => vec![symptom.kind.label().to_owned()],
+            Some(symptom) if symptom.kind == SymptomKind::LagGrows => {
                 vec![
                     format!("{count} wait · {} late", seconds_down(lane.late_us)),
                     format!("{count} wait"),
                     count,
                 ]
             }
-            Some(trouble) => vec![
-                format!("{count} wait · {}", trouble.kind.label()),
+            Some(symptom) => vec![
+                format!("{count} wait · {}", symptom.kind.label()),
                 format!("{count} wait"),
                 count,
             ],
@@ -105,7 +105,7 @@ impl FlowScene {
                 13.0
             },
         );
-        let label = |text: &String| words_at(0.0, y, size, text).strong_if(trouble.is_some());
+        let label = |text: &String| words_at(0.0, y, size, text).strong_if(symptom.is_some());
         let back = placed.back().min(named) - 6.0;
         let on_bar =
             (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;

@@ -62,14 +62,14 @@ impl FlowScene {
                 continue;
             };
             let Some(text) = label else {
-                // A thing in trouble stands out already, and a key has its colour.
-                let is_troubled = match *target {
-                    Target::Partition(index) | Target::Leader(index) => model.troubles.of_partition(index).is_some(),
-                    Target::Consumer(number) => model.troubles.of_consumer(number).is_some(),
+                // A thing affected stands out already, and a key has its colour.
+                let has_symptom = match *target {
+                    Target::Partition(index) | Target::Leader(index) => model.symptoms.of_partition(index).is_some(),
+                    Target::Consumer(number) => model.symptoms.of_consumer(number).is_some(),
                     _ => true,
                 };
                 self.labels
-                    .extend((!is_troubled).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
+                    .extend((!has_symptom).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
                 continue;
             };
             let (width, is_thin_lane) = (places.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);

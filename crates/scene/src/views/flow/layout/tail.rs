@@ -1,7 +1,7 @@
 //! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
 
 use super::FlowScene;
-use crate::trouble_marks::intended_symptom_ink;
+use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowSum, Tail};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};

@@ -15,7 +15,7 @@ use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_run::projections::traffic::{HandledRecord, Handler, Outcome};
 use partitura_words::seconds_down;
 
-use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_run::symptom::{Severity, SymptomKind};
 
 /// A consumer, or all consumers that have no card of their own.
 #[derive(Debug, Clone, PartialEq)]
@@ -180,7 +180,7 @@ fn consumer(
         }
         Mood::Spare | Mood::Waits | Mood::Closed => Vec::new(),
     };
-    let trouble = moment.troubles.of_node(node);
+    let symptom = moment.symptoms.of_node(node);
     let is_member = moment
         .view
         .group
@@ -233,17 +233,17 @@ fn consumer(
             Mood::Works if is_failing => Some("fails".to_owned()),
             Mood::Spare => Some("no partition".to_owned()),
             Mood::Waits => Some("waits".to_owned()),
-            Mood::Works if trouble.is_some_and(|trouble| trouble.kind == TroubleKind::PartitionBlocked) => {
+            Mood::Works if symptom.is_some_and(|symptom| symptom.kind == SymptomKind::PartitionBlocked) => {
                 Some("blocked".to_owned())
             }
             _ => status.short_notice(),
         },
-        severity: match trouble {
+        severity: match symptom {
             // It has time to spare, so the lag of its lane is not its fault.
-            Some(trouble) if trouble.kind == TroubleKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
+            Some(symptom) if symptom.kind == SymptomKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
                 Some(Severity::Warning)
             }
-            Some(trouble) => Some(trouble.severity),
+            Some(symptom) => Some(symptom.severity),
             None => is_failing.then_some(Severity::Warning),
         },
         busy: busy.filter(|_| mood == Mood::Works),
@@ -310,7 +310,7 @@ fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowL
         notice: status
             .short_notice()
             .or_else(|| (member.holds > 0).then(|| format!("holds {}", member.holds))),
-        severity: moment.troubles.of_node(member.node).map(|trouble| trouble.severity),
+        severity: moment.symptoms.of_node(member.node).map(|symptom| symptom.severity),
         busy: None,
         timeout: None,
         records: Vec::new(),

@@ -13,7 +13,7 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_lesson::Detail;
 use partitura_run::projections::traffic::{DetourPlace, RecordId, RouteKey};
-use partitura_run::trouble::{Trouble, TroubleArea, TroubleKind};
+use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 use partitura_words::seconds_down;
 use std::iter::successors;
 
@@ -49,11 +49,11 @@ pub(in crate::views::flow) struct FlowLane {
     /// Whether a consumer has a position in it.
     pub(in crate::views::flow) is_read: bool,
     /// What keeps records from getting in.
-    pub(in crate::views::flow) closed: Option<Trouble>,
+    pub(in crate::views::flow) closed: Option<Symptom>,
     /// What keeps records from getting out.
-    pub(in crate::views::flow) held: Option<Trouble>,
+    pub(in crate::views::flow) held: Option<Symptom>,
     /// What is wrong with its copies.
-    pub(in crate::views::flow) weak: Option<Trouble>,
+    pub(in crate::views::flow) weak: Option<Symptom>,
 }
 
 impl FlowLane {
@@ -83,7 +83,7 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
             let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
             (
                 !is_pointed && !wanted.contains(&index),
-                rank(partition, moment.troubles),
+                rank(partition, moment.symptoms),
             )
         });
         rest = partitions.split_off(columns.max_lanes - 1);
@@ -108,16 +108,16 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
         let worst = |area| {
             let all = rest
                 .iter()
-                .filter_map(|one| moment.troubles.of_partition_in(one.index, area));
-            all.min_by_key(|trouble| trouble.severity).cloned()
+                .filter_map(|one| moment.symptoms.of_partition_in(one.index, area));
+            all.min_by_key(|symptom| symptom.severity).cloned()
         };
         lanes.push(FlowLane {
             count: rest.len(),
             waiting: rest.iter().map(|one| one.unprocessed).max().unwrap_or(0),
-            stuck: rest.iter().map(|one| moment.troubles.waiting_for(one.index)).sum(),
-            closed: worst(TroubleArea::Writing),
-            held: worst(TroubleArea::Reading),
-            weak: worst(TroubleArea::Cluster),
+            stuck: rest.iter().map(|one| moment.symptoms.waiting_for(one.index)).sum(),
+            closed: worst(SymptomArea::Writing),
+            held: worst(SymptomArea::Reading),
+            weak: worst(SymptomArea::Cluster),
             ..FlowLane::default()
         });
     }
@@ -145,27 +145,27 @@ fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> 
 }
 
 fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bool) -> FlowLane {
-    let (index, troubles, work) = (partition.index, moment.troubles, &moment.traffic.work);
-    let is_closed = |trouble: &&Trouble| {
-        trouble.kind.area() == TroubleArea::Writing
-            || matches!(trouble.kind, TroubleKind::NoLeader | TroubleKind::ClusterDown)
+    let (index, symptoms, work) = (partition.index, moment.symptoms, &moment.traffic.work);
+    let is_closed = |symptom: &&Symptom| {
+        symptom.kind.area() == SymptomArea::Writing
+            || matches!(symptom.kind, SymptomKind::NoLeader | SymptomKind::ClusterDown)
     };
     // An open question hides what is wrong, but not the records.
-    let all_troubles = &moment.request.shown.troubles;
-    let is_held_back = all_troubles
-        .of_kind(TroubleKind::Throttled)
-        .or(all_troubles.of_kind(TroubleKind::SendBlocked))
+    let all_symptoms = &moment.request.shown.symptoms;
+    let is_held_back = all_symptoms
+        .of_kind(SymptomKind::Throttled)
+        .or(all_symptoms.of_kind(SymptomKind::SendBlocked))
         .is_some();
     let stuck = if is_held_back {
         moment.traffic.unanswered(index)
     } else {
-        all_troubles.waiting_for(index)
+        all_symptoms.waiting_for(index)
     };
-    let closed = troubles
+    let closed = symptoms
         .all_of_partition(index)
         .find(is_closed)
-        .or(troubles.of_producers().filter(|_| is_held_back && stuck > 0));
-    let is_weak = |trouble: &&Trouble| trouble.kind.area() == TroubleArea::Cluster && Some(*trouble) != closed;
+        .or(symptoms.of_producers().filter(|_| is_held_back && stuck > 0));
+    let is_weak = |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != closed;
     // Workers finish records out of order. So no offset tells how far they have come, or what comes again.
     let has_workers = moment.world.group().application.workers > 1;
     let mut lane = FlowLane {
@@ -175,11 +175,11 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         skipped: work.skipped(index),
         is_read: partition.position.is_some(),
         closed: closed.cloned(),
-        held: troubles
-            .of_partition_in(index, TroubleArea::Reading)
+        held: symptoms
+            .of_partition_in(index, SymptomArea::Reading)
             .filter(|_| moment.shared.is_none())
             .cloned(),
-        weak: troubles.all_of_partition(index).find(is_weak).cloned(),
+        weak: symptoms.all_of_partition(index).find(is_weak).cloned(),
         ..FlowLane::default()
     };
     let Some(log) = best_log(moment, index) else {

@@ -29,7 +29,7 @@ use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::Run;
 use partitura_run::projections::traffic::Traffic;
-use partitura_run::trouble::{Trouble, Troubles};
+use partitura_run::symptom::{Symptom, Symptoms};
 use std::rc::Rc;
 
 /// One moment of a run, as the view *Flow* shows it.
@@ -55,7 +55,7 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) typed: Vec<TypedKey>,
     /// Records that wait in front of `send()`.
     pub(super) backlog: u64,
-    pub(super) producers_trouble: Option<Trouble>,
+    pub(super) producers_symptom: Option<Symptom>,
     pub(super) lanes: Vec<FlowLane>,
     pub(super) consumers: Vec<FlowConsumer>,
     pub(super) links: Vec<FlowLink>,
@@ -70,7 +70,7 @@ pub(in crate::views::flow) struct FlowModel {
     /// What the open step points at, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
     pub(super) marks: Rc<Pointed>,
-    pub(super) troubles: Rc<Troubles>,
+    pub(super) symptoms: Rc<Symptoms>,
     pub(super) intended: IntendedSymptoms,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
     pub(in crate::views::flow) hash: Vec<HashChain>,
@@ -86,7 +86,7 @@ struct Moment<'a> {
     run: &'a Run,
     world: Focus<'a>,
     view: &'a ClusterView,
-    troubles: &'a Troubles,
+    symptoms: &'a Symptoms,
     traffic: &'a Traffic,
     now: Micros,
     shared: Option<&'a ShareGroupView>,
@@ -107,7 +107,7 @@ impl FlowModel {
     pub(in crate::views::flow) fn new(request: DrawingRequest) -> Self {
         let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
         let (world, view) = (run.focus(), shown.own_view(run));
-        let (share_groups, troubles) = (world.share_groups(), shown.marked_troubles());
+        let (share_groups, symptoms) = (world.share_groups(), shown.marked_symptoms());
         let shared = share_groups
             .iter()
             .find(|group| Some(&group.id) == request.choices.share_group.as_ref() && !request.playback.is_lesson());
@@ -116,7 +116,7 @@ impl FlowModel {
             run,
             world,
             view: &view,
-            troubles: &troubles,
+            symptoms: &symptoms,
             traffic: &run.projections().traffic,
             now: run.now(),
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
@@ -196,7 +196,7 @@ impl FlowModel {
             },
             is_keyless: hash::is_keyless(world, &sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
-            producers_trouble: troubles.of_producers().cloned(),
+            producers_symptom: symptoms.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
             expects_lag: moment.draws(Detail::Lag) || world.group().application.processing_us > 0,
             half_lag,
@@ -206,7 +206,7 @@ impl FlowModel {
                 pointed(&shown.pointed)
             },
             marks: shown.pointed.clone(),
-            troubles: troubles.clone(),
+            symptoms: symptoms.clone(),
             intended: shown.intended,
             hash,
             hash_height,

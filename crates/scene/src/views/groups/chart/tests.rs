@@ -10,7 +10,7 @@ use partitura_lesson::Scenario;
 use partitura_run::Run;
 use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::plan::{Action, Plan};
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;
@@ -39,7 +39,7 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
 }
 
 fn past(run: &Run, window: ChartWindow) -> Past {
-    Past::from_run(run, &run.focus().view(), &Troubles::from_run(run), window)
+    Past::from_run(run, &run.focus().view(), &Symptoms::from_run(run), window)
 }
 
 fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {

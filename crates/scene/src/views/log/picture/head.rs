@@ -1,4 +1,4 @@
-//! The line above a log: its name, its broker, its trouble, and as many figures as fit.
+//! The line above a log: its name, its broker, its symptom, and as many figures as fit.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
@@ -17,7 +17,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .map(|rect| Ink::Soft.text(words_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
     if let Some(store) = &copy.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
-        return super::store::draw_head(sheet, log, store.trouble.as_deref());
+        return super::store::draw_head(sheet, log, store.symptom.as_deref());
     }
     shapes.extend(policy);
     let name = words_at(
@@ -49,13 +49,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.thing(format!("files-{}", log.id), files.frame(at), words, click);
     }
     let title = topic.marks.title.as_ref().filter(|_| is_first);
-    let trouble = topic
+    let symptom = topic
         .marks
         .partitions
         .get(&partition.index)
         .filter(|_| copy.is_read)
         .or(title);
-    if let Some(mark) = trouble {
+    if let Some(mark) = symptom {
         let badge = mark.badge_within(right - left);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
@@ -111,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         "{} P{} on {}: {facts}. {}",
         topic.name, partition.index, copy.broker, copy.next
     );
-    words.extend(trouble.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
+    words.extend(symptom.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
     if is_first && !topic.policy.is_empty() {
         sheet.say(format!("Topic {}. {}", topic.name, topic.policy));
     }

@@ -26,12 +26,12 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         sheet.world,
         &shown.palette,
         &shown.pointed,
-        &shown.troubles,
+        &shown.symptoms,
         sheet.request.choices.copy,
     )
     .with_details(shown.details)
     .with_intended(shown.intended)
-    .with_troubles(sheet.world, &|other| shown.marked_troubles_of(run, other));
+    .with_symptoms(sheet.world, &|other| shown.marked_symptoms_of(run, other));
     if sheet.playback.is_asking() {
         scene = scene.without_answers();
     }

@@ -14,7 +14,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
             log.lane,
             copy.store
                 .as_ref()
-                .and_then(|store| store.trouble.as_ref())
+                .and_then(|store| store.symptom.as_ref())
                 .map(|_| Ink::Bad),
         )
     };

@@ -1,4 +1,4 @@
-//! What only the remote store's row has: the line above it, and the signs of its trouble.
+//! What only the remote store's row has: the line above it, and the signs of its symptom.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
@@ -6,14 +6,14 @@ use crate::views::log::scene::StoreRow;
 use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
 
-pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, trouble: Option<&str>) {
+pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
     let (head, font, y) = (log.head, sheet.font, log.head.y + log.line / 2.0);
     let (mut shapes, _) = signs::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
     let name = words_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
     let (left, mut right) = (name.bounds().right() + 0.8 * font, head.right());
     shapes.push(Ink::Text.text(name));
-    if let Some(trouble) = trouble {
-        let badge = Badge::new(trouble, Ink::Bad);
+    if let Some(symptom) = symptom {
+        let badge = Badge::new(symptom, Ink::Bad);
         right -= badge.width();
         shapes.extend(badge.shapes(Point::new(right, y)));
     }
@@ -23,7 +23,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, trouble: Option<&str
     let offsets = log.copy.strip.frames.iter().filter(|frame| !frame.segments.is_empty());
     let segments = partitura_words::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
     let mut words = format!("The remote store has {segments} of P{}.", log.copy.id.0.index);
-    words.extend(trouble.map(|trouble| format!(" Its trouble: {trouble}.")));
+    words.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
     sheet.say(words.clone());
     sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
 }
@@ -37,7 +37,7 @@ pub(super) fn signs_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec
         shapes.extend(signs::bin(around(centre, 0.8 * side, side), ink));
         shapes.push(ink.text(words_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
     }
-    if store.trouble.is_some() {
+    if store.symptom.is_some() {
         let room = log.lane.right() - log.border(log.copy.strip.columns.len());
         let radius = (0.4 * room).min(0.4 * log.tiles.h).min(28.0);
         shapes.extend(signs::no_entry_sign(

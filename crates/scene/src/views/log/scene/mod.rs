@@ -13,8 +13,8 @@ use crate::details::ShownDetails;
 use crate::marks::Pointed;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
+use crate::symptom_marks::TopicMarks;
 use crate::target::Target;
-use crate::trouble_marks::TopicMarks;
 use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, PartitionId};
@@ -23,7 +23,7 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, IntendedSymptoms};
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_words::{bytes_down, counted, grouped};
 use std::rc::Rc;
 
@@ -119,7 +119,7 @@ impl LogScene {
         shown: Focus,
         palette: &Palette,
         pointed: &Pointed,
-        troubles: &Troubles,
+        symptoms: &Symptoms,
         opened: Option<OpenedCopy>,
     ) -> Self {
         let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
@@ -144,7 +144,7 @@ impl LogScene {
                 pointed,
                 opened,
             }
-            .topic(is_shown(topic), troubles)
+            .topic(is_shown(topic), symptoms)
         };
         Self {
             topics: topics.iter().zip(&views).map(topic).collect(),
@@ -165,12 +165,12 @@ impl LogScene {
         self
     }
 
-    /// Marks the topics. `troubles_of` returns the troubles of a topic and a group of the run.
-    pub(crate) fn with_troubles(mut self, shown: Focus, troubles_of: &dyn Fn(Focus) -> Rc<Troubles>) -> Self {
+    /// Marks the topics. `symptoms_of` returns the symptoms of a topic and a group of the run.
+    pub(crate) fn with_symptoms(mut self, shown: Focus, symptoms_of: &dyn Fn(Focus) -> Rc<Symptoms>) -> Self {
         for topic in &mut self.topics {
             let other = shown.world().topics().find(|other| other.topic().name == topic.name);
-            let troubles = troubles_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
-            topic.marks = TopicMarks::new(&troubles, topic.copies.iter().map(|copy| copy.id.0.index));
+            let symptoms = symptoms_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
+            topic.marks = TopicMarks::new(&symptoms, topic.copies.iter().map(|copy| copy.id.0.index));
         }
         self
     }
@@ -256,10 +256,10 @@ struct TopicFacts<'a> {
 impl TopicFacts<'_> {
     /// The leaders, and the other copies that are opened or pointed at. If there are too many partitions, the
     /// worst come first. An opened one is never left out.
-    fn topic(&self, is_shown: bool, troubles: &Troubles) -> Topic {
+    fn topic(&self, is_shown: bool, symptoms: &Symptoms) -> Topic {
         let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
         if partitions.len() > PARTITIONS {
-            sort_by_cached_key(&mut partitions, |partition| rank(partition, troubles));
+            sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
         }
         let (mut copies, mut hidden) = (Vec::new(), 0);
         for (place, (partition, topic)) in partitions

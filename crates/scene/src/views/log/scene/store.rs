@@ -13,7 +13,7 @@ use partitura_words::{bytes_down, counted, grouped, time_exact};
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StoreRow {
     /// What is wrong with it, in a few words.
-    pub(crate) trouble: Option<String>,
+    pub(crate) symptom: Option<String>,
     /// If all its segments are deleted: their offsets in words, and whether the log ends before them.
     pub(crate) emptied: Option<(String, bool)>,
 }
@@ -32,7 +32,7 @@ pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: D
     let max_us = world
         .broker_of(reader)
         .map_or(u64::MAX, Broker::remote_fetch_max_wait_us);
-    let trouble = match refused.len() {
+    let symptom = match refused.len() {
         0 if store.read_us() > max_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
         0 => None,
         3 => Some("down".to_owned()),
@@ -43,7 +43,7 @@ pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: D
     let emptied = emptied.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
     LogCopy {
         id: (id, BrokerId(0)),
-        store: Some(StoreRow { trouble, emptied }),
+        store: Some(StoreRow { symptom, emptied }),
         is_down: store.refuses(StoreCall::Read),
         states: strip.frames.iter().map(state).collect(),
         outcomes: vec![None; strip.columns.len()],

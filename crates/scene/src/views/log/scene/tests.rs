@@ -29,7 +29,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
         world,
         &Palette::new(world.dictionary(), world.known_keys()),
         &Pointed::default(),
-        &Troubles::from_run(run),
+        &Symptoms::from_run(run),
         opened,
     )
 }

@@ -8,7 +8,7 @@ use crate::palette::Palette;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::{Limits, Setup};
 use partitura_run::Run;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,10 +30,10 @@ pub struct QueueScene {
 impl QueueScene {
     /// The current data of the view. `view` must be the view of the shown group.
     #[must_use]
-    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, troubles: &Troubles) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, symptoms: &Symptoms) -> Self {
         let world = run.focus();
         let work = WorkBand::from_world(world, palette);
-        let topic = TopicBand::from_run(run, view, palette, troubles);
+        let topic = TopicBand::from_run(run, view, palette, symptoms);
         let shares = bands(world, palette);
         Self {
             rows: rows(run, work.as_ref(), &topic, &shares),

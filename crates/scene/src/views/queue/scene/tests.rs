@@ -34,7 +34,7 @@ impl Played {
         self.0.advance_to(ms * SECOND / 1_000, || true);
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        QueueScene::from_run(&self.0, &world.view(), &palette, &Troubles::from_run(&self.0))
+        QueueScene::from_run(&self.0, &world.view(), &palette, &Symptoms::from_run(&self.0))
     }
 
     fn act(&mut self, command: Command) {

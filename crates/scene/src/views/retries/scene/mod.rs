@@ -7,9 +7,9 @@ use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands}
 use super::switches::Switches;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
-use crate::trouble_marks::TroubleMark;
+use crate::symptom_marks::SymptomMark;
 use partitura_engine::observe::ClusterView;
-use partitura_run::trouble::Troubles;
+use partitura_run::symptom::Symptoms;
 use partitura_run::{RecordName, Run};
 
 /// The content of the view *Retries*, for the shown group.
@@ -21,8 +21,8 @@ pub struct RetriesScene {
     pub has_failed: bool,
     /// From left to right.
     pub columns: Vec<TopicColumn>,
-    /// The worst trouble, on the column of the main topic.
-    pub mark: Option<TroubleMark>,
+    /// The worst symptom, on the column of the main topic.
+    pub mark: Option<SymptomMark>,
     /// The records that block a partition now.
     pub stands: Vec<StandRow>,
     /// The last skipped records, the newest first.
@@ -45,7 +45,7 @@ impl RetriesScene {
         run: &Run,
         view: &ClusterView,
         palette: &Palette,
-        troubles: &Troubles,
+        symptoms: &Symptoms,
         chosen: Option<&RecordName>,
     ) -> Self {
         let retries = run.focus().retries();
@@ -55,7 +55,7 @@ impl RetriesScene {
             switches: Switches::from_run(run, view),
             has_failed: retries.counters.failed_attempts > 0,
             columns: columns(run, view, palette, &retries),
-            mark: TroubleMark::from_worst(troubles),
+            mark: SymptomMark::from_worst(symptoms),
             skipped: skipped(run, palette),
             letters: letters(&retries, palette, run.now()),
             dead: retries.dead,

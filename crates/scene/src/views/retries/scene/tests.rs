@@ -30,7 +30,7 @@ impl Played {
     fn look(&self, chosen: Option<&RecordName>) -> RetriesScene {
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        RetriesScene::from_run(&self.0, &world.view(), &palette, &Troubles::from_run(&self.0), chosen)
+        RetriesScene::from_run(&self.0, &world.view(), &palette, &Symptoms::from_run(&self.0), chosen)
     }
 
     fn set(&mut self, name: &str, value: &str) {

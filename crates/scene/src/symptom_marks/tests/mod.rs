@@ -11,14 +11,14 @@ use partitura_engine::setup::parse_action;
 use partitura_engine::trace::{ActionForm, MemberDoes};
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
-use partitura_run::trouble::TroubleKind::{self, *};
+use partitura_run::symptom::SymptomKind::{self, *};
 use partitura_run::{Run, Side};
 
 const SECOND: Micros = 1_000_000;
 const TWO_REGIONS: &str = "more.topics=west.events;group.topics=events,west.events;mirror.topic=events;";
 
-/// Settings, the fault at 5 s, the trouble at 12 s, and the actions at 13 s that end it.
-const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
+/// Settings, the fault at 5 s, the symptom at 12 s, and the actions at 13 s that end it.
+const FAULTS: &[(&str, &str, SymptomKind, &str)] = &[
     ("", "crash:b1", BrokerDown, "start:b1"),
     ("", "stop:b1", BrokerDown, "start:b1"),
     ("", "pause:b1", RecordsWait, "resume:b1"),
@@ -66,13 +66,13 @@ const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
     (
         "remote.log.storage.system.enable=true;",
         "store:down",
-        TroubleKind::StoreFails,
+        SymptomKind::StoreFails,
         "store:up",
     ),
     (
         "security.protocol=SASL_SSL;",
         "remove-acl:app:operation=Read,topic=events",
-        TroubleKind::Refused,
+        SymptomKind::Refused,
         "add-acl:app:operation=Read,topic=events",
     ),
     (
@@ -116,9 +116,9 @@ fn at(second: u64, actions: &str) -> String {
 
 /// The views that look healthy, and those that do not.
 fn views(moment: &Moment) -> (Vec<&'static str>, Vec<&'static str>) {
-    let (healthy, troubled): (Vec<_>, Vec<_>) = VIEWS.iter().partition(|(_, alarm)| alarm(moment).is_none());
+    let (healthy, affected): (Vec<_>, Vec<_>) = VIEWS.iter().partition(|(_, alarm)| alarm(moment).is_none());
     let names = |views: Vec<&(&'static str, _)>| views.into_iter().map(|(name, _)| *name).collect();
-    (names(healthy), names(troubled))
+    (names(healthy), names(affected))
 }
 
 #[test]
@@ -140,8 +140,8 @@ fn no_view_looks_healthy_during_a_fault() {
     for (settings, fault, kind, _) in FAULTS {
         let playback = play(&format!("{settings}{}", at(5, fault)), 12);
         let moment = moment(&playback);
-        let troubles = &moment.shown.troubles;
-        assert!(troubles.of_kind(*kind).is_some(), "{fault}: {troubles:#?}");
+        let symptoms = &moment.shown.symptoms;
+        assert!(symptoms.of_kind(*kind).is_some(), "{fault}: {symptoms:#?}");
         assert_eq!(views(&moment).0, [""; 0], "{fault}: these views look healthy");
     }
 }
@@ -156,9 +156,9 @@ fn all_views_look_healthy_without_a_fault_and_after_its_end() {
         let playback = play(&parts, 90);
         let moment = moment(&playback);
         assert!(
-            moment.shown.troubles.is_empty(),
+            moment.shown.symptoms.is_empty(),
             "{parts}: {:#?}",
-            moment.shown.troubles
+            moment.shown.symptoms
         );
         assert_eq!(views(&moment).1, [""; 0], "{parts}: these views show a trouble");
     }
@@ -168,7 +168,7 @@ fn all_views_look_healthy_without_a_fault_and_after_its_end() {
 fn stuck_records_are_marked_at_their_partition_and_their_producers() {
     let playback = play(&format!("{UNEVEN};@18=cut:b1:all"), 42);
     let moment = moment(&playback);
-    let waiting = moment.shown.troubles.waiting_for(1);
+    let waiting = moment.shown.symptoms.waiting_for(1);
     let label = format!("{waiting} wait in producers");
     assert!(waiting > 300);
     assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
@@ -203,7 +203,7 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
 }
 
 #[test]
-fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_trouble() {
+fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_symptom() {
     let parts =
         "more.topics=payments;payments/rate=20;more.groups=sink:1;sink/group.topics=payments;sink/processing.ms=500";
     let playback = play(parts, 12);

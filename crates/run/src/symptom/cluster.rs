@@ -1,6 +1,6 @@
-//! Troubles of the brokers, the controllers, the network and the partitions' replicas.
+//! Symptoms of the brokers, the controllers, the network and the partitions' replicas.
 
-use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
+use super::{Observed, Severity, Symptom, SymptomKind, partitions_with, process_symptom, records_wait};
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::{CutView, ProcessState};
@@ -11,7 +11,7 @@ use partitura_words::counted;
 const LOSS_IS_NEW_US: Micros = 15_000_000;
 
 /// `waiting` is the number of records that are stuck in the producers.
-pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Trouble>) {
+pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Symptom>) {
     let view = observed.view;
     list.extend(cluster_down(view, waiting));
     list.extend(view.brokers.iter().filter_map(|broker| of_broker(observed, broker)));
@@ -24,12 +24,12 @@ pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Trouble>) {
     let offline = those(|partition| partition.offline);
     if !offline.is_empty() {
         let sentence = partitions_with(&offline, "has no leader", "have no leader");
-        list.push(Trouble::new(TroubleKind::NoLeader, Severity::Fault, &sentence).in_partitions(offline));
+        list.push(Symptom::new(SymptomKind::NoLeader, Severity::Fault, &sentence).in_partitions(offline));
     }
     let behind = those(|partition| partition.under_replicated);
     if !behind.is_empty() {
         let sentence = partitions_with(&behind, "is under-replicated", "are under-replicated");
-        list.push(Trouble::new(TroubleKind::UnderReplicated, Severity::Warning, &sentence).in_partitions(behind));
+        list.push(Symptom::new(SymptomKind::UnderReplicated, Severity::Warning, &sentence).in_partitions(behind));
     }
     list.extend(lost_records(observed));
 }
@@ -58,8 +58,8 @@ fn nodes(view: &ClusterView) -> impl Iterator<Item = NodeId> {
     brokers.chain(controllers).chain(producers).chain(consumers)
 }
 
-fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Trouble> {
-    let is_down = |broker: &BrokerView| process_trouble(broker.process).is_some();
+fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
+    let is_down = |broker: &BrokerView| process_symptom(broker.process).is_some();
     if !view.brokers.iter().all(is_down) {
         return None;
     }
@@ -67,40 +67,40 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Trouble> {
         0 => "the cluster is down".to_owned(),
         _ => format!("the cluster is down: {} in the producers", records_wait(waiting)),
     };
-    let trouble = Trouble::new(TroubleKind::ClusterDown, Severity::Fault, &sentence)
+    let symptom = Symptom::new(SymptomKind::ClusterDown, Severity::Fault, &sentence)
         .in_partitions(view.partitions.iter().map(|partition| partition.index))
         .at_nodes(nodes(view).filter(|node| !matches!(node, NodeId::Controller(_))));
-    Some(trouble.in_group().with_size(waiting))
+    Some(symptom.in_group().with_size(waiting))
 }
 
-fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Trouble> {
+fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let is_registered = || observed.world.authoritative_image().brokers.contains_key(&broker.id);
-    let (kind, severity, state) = match process_trouble(broker.process) {
+    let (kind, severity, state) = match process_symptom(broker.process) {
         // It has been taken out of the cluster.
         Some((Severity::Warning, _)) if broker.process == ProcessState::Removed || !is_registered() => return None,
-        Some((severity, state)) => (TroubleKind::BrokerDown, severity, state),
-        None if is_cut_off(observed.view, broker.id) => (TroubleKind::BrokerCutOff, Severity::Fault, "is cut off"),
+        Some((severity, state)) => (SymptomKind::BrokerDown, severity, state),
+        None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
         // Every broker begins as a fenced one.
         None if !broker.unfenced && observed.watch().has_served(broker.id) => {
-            (TroubleKind::BrokerFenced, Severity::Warning, "is fenced")
+            (SymptomKind::BrokerFenced, Severity::Warning, "is fenced")
         }
         None => return None,
     };
     let node = broker.id.into();
-    Some(Trouble::new(kind, severity, &format!("{} {state}", observed.name(node))).at_nodes([node]))
+    Some(Symptom::new(kind, severity, &format!("{} {state}", observed.name(node))).at_nodes([node]))
 }
 
-fn of_disk(observed: &Observed, broker: &BrokerView) -> Option<Trouble> {
+fn of_disk(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let (severity, state) = match broker.disk_bytes_per_s? {
         0 => (Severity::Fault, "full"),
         _ => (Severity::Warning, "slow"),
     };
     let node = broker.id.into();
     let sentence = format!("the disk of {} is {state}", observed.name(node));
-    Some(Trouble::new(TroubleKind::DiskLimited, severity, &sentence).at_nodes([node]))
+    Some(Symptom::new(SymptomKind::DiskLimited, severity, &sentence).at_nodes([node]))
 }
 
-fn of_controllers(observed: &Observed, list: &mut Vec<Trouble>) {
+fn of_controllers(observed: &Observed, list: &mut Vec<Symptom>) {
     let controllers = &observed.view.controllers;
     let running = controllers.iter().filter(|one| one.process == ProcessState::Running);
     let has_majority = running.count() * 2 > controllers.len();
@@ -111,22 +111,22 @@ fn of_controllers(observed: &Observed, list: &mut Vec<Trouble>) {
         } else {
             Severity::Fault
         };
-        let trouble = Trouble::new(TroubleKind::NoController, severity, "no controller is active");
-        list.push(trouble.at_nodes(controllers.iter().map(|one| NodeId::Controller(one.number))));
+        let symptom = Symptom::new(SymptomKind::NoController, severity, "no controller is active");
+        list.push(symptom.at_nodes(controllers.iter().map(|one| NodeId::Controller(one.number))));
     }
     for controller in controllers.iter().filter(|one| one.with_broker.is_none()) {
-        if let Some((severity, state)) = process_trouble(controller.process) {
+        if let Some((severity, state)) = process_symptom(controller.process) {
             let node = NodeId::Controller(controller.number);
             let sentence = format!("{} {state}", observed.name(node));
-            list.push(Trouble::new(TroubleKind::ControllerDown, severity, &sentence).at_nodes([node]));
+            list.push(Symptom::new(SymptomKind::ControllerDown, severity, &sentence).at_nodes([node]));
         }
     }
 }
 
-fn of_network(observed: &Observed, list: &mut Vec<Trouble>) {
+fn of_network(observed: &Observed, list: &mut Vec<Symptom>) {
     let view = observed.view;
     let sides = view.cuts.iter().map(|cut| smaller_side(view, cut));
-    // A broker that is cut off has a trouble of its own.
+    // A broker that is cut off has a symptom of its own.
     let has_no_broker = |side: &NodeSet| !view.brokers.iter().any(|broker| side.contains(broker.id.into()));
     if let Some(side) = sides.filter(has_no_broker).reduce(NodeSet::union) {
         let apart: Vec<NodeId> = nodes(view).filter(|node| side.contains(*node)).collect();
@@ -134,15 +134,15 @@ fn of_network(observed: &Observed, list: &mut Vec<Trouble>) {
             [only] => format!("the network is cut at {}", observed.name(only)),
             _ => "the network is cut".to_owned(),
         };
-        list.push(Trouble::new(TroubleKind::NetworkCut, Severity::Fault, &sentence).at_nodes(apart));
+        list.push(Symptom::new(SymptomKind::NetworkCut, Severity::Fault, &sentence).at_nodes(apart));
     }
     if let Some(impaired) = observed.watch().impaired() {
-        let trouble = Trouble::new(TroubleKind::NetworkSlow, Severity::Warning, "the network is slow");
-        list.push(trouble.at_nodes(nodes(view).filter(|node| impaired.contains(*node))));
+        let symptom = Symptom::new(SymptomKind::NetworkSlow, Severity::Warning, "the network is slow");
+        list.push(symptom.at_nodes(nodes(view).filter(|node| impaired.contains(*node))));
     }
 }
 
-fn lost_records(observed: &Observed) -> Option<Trouble> {
+fn lost_records(observed: &Observed) -> Option<Symptom> {
     // The ledger reads the logs, and a run without a failure has lost nothing.
     let failed_us = observed.watch().last_failure_us()?;
     let ledger = observed.world.ledger_by_partition();
@@ -162,6 +162,6 @@ fn lost_records(observed: &Observed) -> Option<Trouble> {
         sentence = format!("with acks={}, {sentence}", acks.as_str());
     }
     let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.outcomes.lost > 0);
-    let trouble = Trouble::new(TroubleKind::RecordsLost, severity, &sentence);
-    Some(trouble.in_partitions(losing.map(|(index, _)| index)).with_size(lost))
+    let symptom = Symptom::new(SymptomKind::RecordsLost, severity, &sentence);
+    Some(symptom.in_partitions(losing.map(|(index, _)| index)).with_size(lost))
 }

@@ -3,7 +3,7 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::shown::ShownRun;
-use crate::trouble_marks::{TopicMarks, TroubleMark};
+use crate::symptom_marks::{SymptomMark, TopicMarks};
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::groups::scene::Past;
@@ -15,7 +15,7 @@ use partitura_lesson::ViewId;
 use partitura_run::Run;
 use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::playback::Playback;
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;
@@ -40,7 +40,7 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
         badges(&drawing(moment.playback, ViewId::Disks, (1000.0, 600.0)))
     }),
     ("Keys, Clients and the bar of topics", |moment| {
-        worst(&TroubleMark::from_worst(&moment.shown.marked_troubles()))
+        worst(&SymptomMark::from_worst(&moment.shown.marked_symptoms()))
     }),
 ];
 
@@ -58,37 +58,37 @@ impl Moment<'_> {
 
     pub(super) fn log(&self) -> LogScene {
         let (run, shown) = (self.run, &self.shown);
-        LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, &shown.troubles, None)
+        LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, &shown.symptoms, None)
             .with_intended(shown.intended)
-            .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other))
+            .with_symptoms(run.focus(), &|other| shown.marked_symptoms_of(run, other))
     }
 
     pub(super) fn groups(&self) -> GroupsScene {
-        let (view, troubles) = (&self.shown.view, self.shown.marked_troubles());
-        GroupsScene::from_run(self.run, view, &troubles)
+        let (view, symptoms) = (&self.shown.view, self.shown.marked_symptoms());
+        GroupsScene::from_run(self.run, view, &symptoms)
     }
 
     pub(super) fn past(&self) -> Past {
         Past::from_run(
             self.run,
             &self.shown.view,
-            &self.shown.marked_troubles(),
+            &self.shown.marked_symptoms(),
             ChartWindow::default(),
         )
     }
 
     fn retries(&self) -> RetriesScene {
         let shown = &self.shown;
-        RetriesScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_troubles(), None)
+        RetriesScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_symptoms(), None)
     }
 
     pub(super) fn queue(&self) -> QueueScene {
         let shown = &self.shown;
-        QueueScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_troubles())
+        QueueScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_symptoms())
     }
 }
 
-fn worst<'m>(marks: impl IntoIterator<Item = &'m TroubleMark>) -> Option<Severity> {
+fn worst<'m>(marks: impl IntoIterator<Item = &'m SymptomMark>) -> Option<Severity> {
     marks.into_iter().map(|mark| mark.severity).min()
 }
 
@@ -99,8 +99,8 @@ fn of_topic(marks: &TopicMarks) -> Option<Severity> {
 fn system(moment: &Moment) -> Option<Severity> {
     let map = moment.system();
     let shapes = map.layers.iter().flat_map(|layer| layer.shapes.iter());
-    // The page shows the worst trouble above the map.
-    let mark = TroubleMark::from_worst(&moment.shown.marked_troubles());
+    // The page shows the worst symptom above the map.
+    let mark = SymptomMark::from_worst(&moment.shown.marked_symptoms());
     shapes.filter_map(edge_severity).chain(worst(&mark)).min()
 }
 

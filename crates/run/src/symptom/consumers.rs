@@ -1,6 +1,6 @@
-//! Troubles on the way from the log to the application.
+//! Symptoms on the way from the log to the application.
 
-use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
+use super::{Observed, Severity, Symptom, SymptomKind, partitions_with, process_symptom, records_wait};
 use crate::projections::watch::LagTrend;
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
@@ -18,11 +18,11 @@ const RECONCILE_US: Micros = 16_000_000;
 /// A record that fails and then succeeds within this time has blocked nothing.
 const RETRY_US: Micros = 500_000;
 
-pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let (view, group) = (observed.view, observed.world.group());
     if observed.world.is_sink_down() {
         let sentence = "the service that the consumers call is down";
-        list.push(Trouble::new(TroubleKind::SinkDown, Severity::Fault, sentence).in_group());
+        list.push(Symptom::new(SymptomKind::SinkDown, Severity::Fault, sentence).in_group());
     }
     let roles = group.side_roles().into_iter();
     let helpers: Vec<String> = roles.map(|role| group.name_for(role)).collect();
@@ -47,9 +47,9 @@ fn unprocessed(observed: &Observed, partitions: &[u16]) -> u64 {
     known.map(|partition| partition.unprocessed).sum()
 }
 
-fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView) -> Option<Trouble> {
+fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView) -> Option<Symptom> {
     let hangs = consumer.stalled.then_some((Severity::Fault, "hangs"));
-    let (severity, state) = process_trouble(consumer.process).or(hangs)?;
+    let (severity, state) = process_symptom(consumer.process).or(hangs)?;
     let mut members = group.member_list.iter();
     // Once the coordinator has removed it, the others have its partitions.
     let member = members.find(|member| member.consumer == consumer.node.number())?;
@@ -61,15 +61,15 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
     if !member.assigned.is_empty() {
         sentence += &format!(": {}", partitions_with(&member.assigned, "waits", "wait"));
     }
-    let trouble = Trouble::new(TroubleKind::ConsumerDown, severity, &sentence).at_nodes([consumer.node]);
+    let symptom = Symptom::new(SymptomKind::ConsumerDown, severity, &sentence).at_nodes([consumer.node]);
     let size = unprocessed(observed, &member.assigned);
-    Some(trouble.in_partitions(member.assigned.iter().copied()).with_size(size))
+    Some(symptom.in_partitions(member.assigned.iter().copied()).with_size(size))
 }
 
 /// Partitions of the topic and of its retry topics that stand still, because a copy cannot be written.
-fn failed_copies(observed: &Observed) -> Vec<Trouble> {
+fn failed_copies(observed: &Observed) -> Vec<Symptom> {
     let copies = observed.world.failed_copies().into_iter();
-    let troubles = copies.map(|(node, copy)| {
+    let symptoms = copies.map(|(node, copy)| {
         let what = match copy.to {
             Destination::DeadLetters => "a dead letter",
             _ => "a copy for a retry",
@@ -89,13 +89,13 @@ fn failed_copies(observed: &Observed) -> Vec<Trouble> {
         if records > 1 {
             sentence += &format!(": {} behind it", records_wait(records - 1));
         }
-        let trouble = Trouble::new(TroubleKind::PartitionBlocked, Severity::Fault, &sentence);
-        trouble.in_partitions(index).at_nodes([node]).with_size(records)
+        let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
+        symptom.in_partitions(index).at_nodes([node]).with_size(records)
     });
-    troubles.collect()
+    symptoms.collect()
 }
 
-fn blocked_partitions(observed: &Observed, known: &[Trouble], list: &mut Vec<Trouble>) {
+fn blocked_partitions(observed: &Observed, known: &[Symptom], list: &mut Vec<Symptom>) {
     let blocking = observed.projections.retries.stands().iter().filter(|record| {
         observed.is_shown
             && Some(record.partition.topic) == observed.world.topic_id()
@@ -107,7 +107,7 @@ fn blocked_partitions(observed: &Observed, known: &[Trouble], list: &mut Vec<Tro
         let partition = observed.view.partitions.get(usize::from(index));
         // The next owner, or a reset of the offsets, may have got past it.
         let next = partition.and_then(|partition| partition.position.or(partition.committed));
-        let is_known = known.iter().any(|trouble| trouble.partitions.contains(&index));
+        let is_known = known.iter().any(|symptom| symptom.partitions.contains(&index));
         if !is_known && next.is_none_or(|next| next <= record.offset) {
             blocked.retain(|(other, _)| *other != index);
             blocked.push((index, record.node));
@@ -120,12 +120,12 @@ fn blocked_partitions(observed: &Observed, known: &[Trouble], list: &mut Vec<Tro
         if records > 1 {
             sentence += &format!(": {} behind it", records_wait(records - 1));
         }
-        let trouble = Trouble::new(TroubleKind::PartitionBlocked, Severity::Fault, &sentence);
-        list.push(trouble.in_partitions([index]).at_nodes([node]).with_size(records));
+        let symptom = Symptom::new(SymptomKind::PartitionBlocked, Severity::Fault, &sentence);
+        list.push(symptom.in_partitions([index]).at_nodes([node]).with_size(records));
     }
 }
 
-fn group_stuck(observed: &Observed) -> Option<Trouble> {
+fn group_stuck(observed: &Observed) -> Option<Symptom> {
     let last = observed.world.history()?.rebalances().next_back()?;
     let lasts_us = observed.view.now_us.saturating_sub(last.from_us);
     let usual_us = match observed.view.group.protocol {
@@ -134,19 +134,19 @@ fn group_stuck(observed: &Observed) -> Option<Trouble> {
     };
     (last.until_us.is_none() && lasts_us >= usual_us).then(|| {
         let sentence = format!("the group has been rebalancing for {} s", lasts_us / 1_000_000);
-        Trouble::new(TroubleKind::GroupStuck, Severity::Fault, &sentence).in_group()
+        Symptom::new(SymptomKind::GroupStuck, Severity::Fault, &sentence).in_group()
     })
 }
 
-fn no_coordinator(observed: &Observed) -> Option<Trouble> {
+fn no_coordinator(observed: &Observed) -> Option<Symptom> {
     let view = observed.view;
-    let has_failed = |broker: &BrokerView| matches!(process_trouble(broker.process), Some((Severity::Fault, _)));
+    let has_failed = |broker: &BrokerView| matches!(process_symptom(broker.process), Some((Severity::Fault, _)));
     let is_frozen = |broker: &BrokerView| Some(broker.id) == view.group.coordinator && has_failed(broker);
     // Without a failure, the group only moves to another broker.
     let is_gone = view.group.coordinator.is_none() && view.brokers.iter().any(has_failed);
     (view.group.rebalances > 0 && (is_gone || view.brokers.iter().any(is_frozen))).then(|| {
         let sentence = "the group has no coordinator, and cannot commit";
-        Trouble::new(TroubleKind::NoCoordinator, Severity::Warning, sentence).in_group()
+        Symptom::new(SymptomKind::NoCoordinator, Severity::Warning, sentence).in_group()
     })
 }
 
@@ -156,7 +156,7 @@ fn is_forming(observed: &Observed) -> bool {
     view.group.protocol == "consumer" && view.now_us < RECONCILE_US && history.is_some_and(GroupHistory::is_rebalancing)
 }
 
-fn no_owner(observed: &Observed) -> Option<Trouble> {
+fn no_owner(observed: &Observed) -> Option<Symptom> {
     let (view, topic) = (observed.view, observed.world.topic_id()?);
     // By partition: when its last owner let go. Before its first owner, the group is still starting.
     let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
@@ -188,11 +188,11 @@ fn no_owner(observed: &Observed) -> Option<Trouble> {
     if records > 0 {
         sentence += &format!(": {}", records_wait(records));
     }
-    let trouble = Trouble::new(TroubleKind::NoOwner, severity, &sentence);
-    Some(trouble.in_partitions(partitions).in_group().with_size(records))
+    let symptom = Symptom::new(SymptomKind::NoOwner, severity, &sentence);
+    Some(symptom.in_partitions(partitions).in_group().with_size(records))
 }
 
-fn lags(observed: &Observed, list: &mut Vec<Trouble>) {
+fn lags(observed: &Observed, list: &mut Vec<Symptom>) {
     let Some(topic) = observed.world.topic_id() else { return };
     let (view, watch) = (observed.view, observed.watch());
     for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
@@ -202,9 +202,9 @@ fn lags(observed: &Observed, list: &mut Vec<Trouble>) {
             // A truncation or a reset has taken the backlog away.
             _ if records == 0 => continue,
             None => continue,
-            Some(LagTrend::Grows) => (TroubleKind::LagGrows, Severity::Fault, "falls behind"),
-            Some(LagTrend::Stays) => (TroubleKind::LagStays, Severity::Warning, "stays behind"),
-            Some(LagTrend::Drains) => (TroubleKind::LagDrains, Severity::Warning, "catches up"),
+            Some(LagTrend::Grows) => (SymptomKind::LagGrows, Severity::Fault, "falls behind"),
+            Some(LagTrend::Stays) => (SymptomKind::LagStays, Severity::Warning, "stays behind"),
+            Some(LagTrend::Drains) => (SymptomKind::LagDrains, Severity::Warning, "catches up"),
         };
         let owner = of_group.owner.map(NodeId::Consumer);
         if owner.is_none() && is_forming(observed) {
@@ -214,7 +214,7 @@ fn lags(observed: &Observed, list: &mut Vec<Trouble>) {
         if let Some(owner) = owner {
             sentence += &format!(" for {}", observed.name(owner));
         }
-        let trouble = Trouble::new(kind, severity, &sentence);
-        list.push(trouble.in_partitions([index]).at_nodes(owner).with_size(records));
+        let symptom = Symptom::new(kind, severity, &sentence);
+        list.push(symptom.in_partitions([index]).at_nodes(owner).with_size(records));
     }
 }

@@ -1,10 +1,10 @@
-//! What is wrong, on the thing that it is about. [`TroubleMark`] has the words.
+//! What is wrong, on the thing that it is about. [`SymptomMark`] has the words.
 
-use partitura_scene::trouble_marks::TroubleMark;
+use partitura_scene::symptom_marks::SymptomMark;
 use yew::{Html, classes, html};
 
 /// A sign and a few words, in red or amber; nothing without a mark.
-pub fn trouble_badge(mark: Option<&TroubleMark>) -> Html {
+pub fn symptom_badge(mark: Option<&SymptomMark>) -> Html {
     let Some(mark) = mark else { return Html::default() };
     html! {
         <span class={classes!("trouble-badge", mark.severity.class())} title={mark.sentence.clone()}>

@@ -1,14 +1,14 @@
-//! [Troubles](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
+//! [Symptoms](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
 
 use partitura_draw::Ink;
 use partitura_draw::signs::Badge;
 use partitura_engine::base::ShortMap;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
-use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
+use partitura_run::symptom::{Severity, Symptom, SymptomKind, Symptoms};
 use partitura_words::grouped;
 
 /// Red for a fault, and amber for a warning.
-pub(crate) fn trouble_ink(severity: Severity) -> Ink {
+pub(crate) fn severity_ink(severity: Severity) -> Ink {
     match severity {
         Severity::Fault => Ink::Bad,
         Severity::Warning => Ink::Warn,
@@ -20,9 +20,9 @@ pub(crate) fn intended_symptom_ink(symptom: IntendedSymptom, intended: IntendedS
     if intended.has(symptom) { Ink::Soft } else { Ink::Bad }
 }
 
-/// A badge on a thing that has a trouble.
+/// A badge on a thing that has a symptom.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TroubleMark {
+pub struct SymptomMark {
     /// Its colour and its sign.
     pub severity: Severity,
     /// A few words: `no leader`.
@@ -31,50 +31,50 @@ pub struct TroubleMark {
     pub sentence: String,
 }
 
-impl From<&Trouble> for TroubleMark {
-    fn from(trouble: &Trouble) -> Self {
+impl From<&Symptom> for SymptomMark {
+    fn from(symptom: &Symptom) -> Self {
         Self {
-            severity: trouble.severity,
-            label: trouble.kind.label().to_owned(),
-            sentence: trouble.sentence.clone(),
+            severity: symptom.severity,
+            label: symptom.kind.label().to_owned(),
+            sentence: symptom.sentence.clone(),
         }
     }
 }
 
-impl TroubleMark {
+impl SymptomMark {
     /// The mark of a partition. Records that are stuck on their way to it are in no log, so the mark counts them.
-    pub fn from_partition(troubles: &Troubles, index: u16) -> Option<Self> {
-        let mark = Self::from(troubles.of_partition(index)?);
-        Some(mark.with_waiting(troubles.waiting_for(index)))
+    pub fn from_partition(symptoms: &Symptoms, index: u16) -> Option<Self> {
+        let mark = Self::from(symptoms.of_partition(index)?);
+        Some(mark.with_waiting(symptoms.waiting_for(index)))
     }
 
-    /// The mark of a view as a whole: its worst trouble, which may be about a thing that the view does not draw.
-    pub fn from_worst(troubles: &Troubles) -> Option<Self> {
-        let worst = troubles.worst()?;
-        let stuck = troubles
+    /// The mark of a view as a whole: its worst symptom, which may be about a thing that the view does not draw.
+    pub fn from_worst(symptoms: &Symptoms) -> Option<Self> {
+        let worst = symptoms.worst()?;
+        let stuck = symptoms
             .iter()
-            .filter(|trouble| trouble.kind == TroubleKind::RecordsWait);
+            .filter(|symptom| symptom.kind == SymptomKind::RecordsWait);
         let mark = Self {
-            sentence: troubles.summed_up(worst),
+            sentence: symptoms.summed_up(worst),
             ..Self::from(worst)
         };
-        Some(mark.with_waiting(stuck.map(|trouble| trouble.size).sum()))
+        Some(mark.with_waiting(stuck.map(|symptom| symptom.size).sum()))
     }
 
-    /// The mark of one topic among several. They share the brokers, so a trouble of its own partitions says more.
-    pub fn from_topic(troubles: &Troubles) -> Option<Self> {
-        let own = troubles.iter().find(|trouble| !trouble.partitions.is_empty());
-        own.map(Self::from).or_else(|| Self::from_worst(troubles))
+    /// The mark of one topic among several. They share the brokers, so a symptom of its own partitions says more.
+    pub fn from_topic(symptoms: &Symptoms) -> Option<Self> {
+        let own = symptoms.iter().find(|symptom| !symptom.partitions.is_empty());
+        own.map(Self::from).or_else(|| Self::from_worst(symptoms))
     }
 
-    /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region,
+    /// The worst symptom of what surrounds the brokers and the group: the network, other processes, another region,
     /// the remote store, and permissions.
-    pub fn from_surroundings(troubles: &Troubles) -> Option<Self> {
-        use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, Refused, RegionDown, StoreFails};
-        let mut all = troubles.iter();
-        all.find(|trouble| {
+    pub fn from_surroundings(symptoms: &Symptoms) -> Option<Self> {
+        use SymptomKind::{NetworkCut, NetworkSlow, ProcessDown, Refused, RegionDown, StoreFails};
+        let mut all = symptoms.iter();
+        all.find(|symptom| {
             matches!(
-                trouble.kind,
+                symptom.kind,
                 NetworkCut | NetworkSlow | ProcessDown | RegionDown | StoreFails | Refused
             )
         })
@@ -96,7 +96,7 @@ impl TroubleMark {
             is_filled: self.severity == Severity::Fault,
             ..Badge::new(
                 format!("{} {}", self.severity.sign(), self.label),
-                trouble_ink(self.severity),
+                severity_ink(self.severity),
             )
         }
     }
@@ -129,24 +129,24 @@ impl TroubleMark {
 /// The marks of a view that has a title, and a row for each partition.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TopicMarks {
-    /// Beside the title: the worst trouble, unless the rows show all of it.
-    pub title: Option<TroubleMark>,
+    /// Beside the title: the worst symptom, unless the rows show all of it.
+    pub title: Option<SymptomMark>,
     /// By the index of the partition; only for the rows that are drawn.
-    pub partitions: ShortMap<u16, TroubleMark>,
+    pub partitions: ShortMap<u16, SymptomMark>,
 }
 
 impl TopicMarks {
     /// The marks for these rows.
-    pub fn new(troubles: &Troubles, rows: impl Iterator<Item = u16>) -> Self {
-        let marks = rows.filter_map(|index| Some((index, TroubleMark::from_partition(troubles, index)?)));
-        let partitions: ShortMap<u16, TroubleMark> = marks.collect();
-        let is_in_rows = |worst: &Trouble| {
+    pub fn new(symptoms: &Symptoms, rows: impl Iterator<Item = u16>) -> Self {
+        let marks = rows.filter_map(|index| Some((index, SymptomMark::from_partition(symptoms, index)?)));
+        let partitions: ShortMap<u16, SymptomMark> = marks.collect();
+        let is_in_rows = |worst: &Symptom| {
             !worst.is_of_group
                 && !worst.partitions.is_empty()
                 && worst.partitions.iter().all(|index| partitions.contains_key(index))
         };
         Self {
-            title: TroubleMark::from_worst(troubles).filter(|_| !troubles.worst().is_some_and(is_in_rows)),
+            title: SymptomMark::from_worst(symptoms).filter(|_| !symptoms.worst().is_some_and(is_in_rows)),
             partitions,
         }
     }

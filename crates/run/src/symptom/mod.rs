@@ -1,9 +1,9 @@
 //! What is wrong now. The headline and all views take it from here, so they cannot disagree.
 //!
-//! [`Troubles`] are read from a snapshot of the world. What a snapshot cannot tell, such as how long a record has
-//! waited or whether a lag grows, comes from the [`TroubleWatch`], which follows the events.
+//! [`Symptoms`] are read from a snapshot of the world. What a snapshot cannot tell, such as how long a record has
+//! waited or whether a lag grows, comes from the [`SymptomWatch`], which follows the events.
 //!
-//! **Invariant:** the troubles of a moment depend only on the plan, and not on the way to that moment.
+//! **Invariant:** the symptoms of a moment depend only on the plan, and not on the way to that moment.
 
 mod behind;
 mod bottleneck;
@@ -18,11 +18,11 @@ mod systems;
 pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Cure, capacity_factor};
 pub use cluster::is_cut_off;
 pub use heat::Heat;
-pub use kind::{Severity, TroubleArea, TroubleKind};
+pub use kind::{Severity, SymptomArea, SymptomKind};
 
 use crate::Run;
 use crate::projections::Projections;
-use crate::projections::watch::TroubleWatch;
+use crate::projections::watch::SymptomWatch;
 use crate::why::Words;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
@@ -34,9 +34,9 @@ use tiny_sort::stable::sort_by_key;
 
 /// One thing that is wrong now.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Trouble {
+pub struct Symptom {
     /// What is wrong.
-    pub kind: TroubleKind,
+    pub kind: SymptomKind,
     /// Red or amber.
     pub severity: Severity,
     /// The partitions of the topic that it is about, ascending.
@@ -51,8 +51,8 @@ pub struct Trouble {
     pub sentence: String,
 }
 
-impl Trouble {
-    fn new(kind: TroubleKind, severity: Severity, sentence: &str) -> Self {
+impl Symptom {
+    fn new(kind: SymptomKind, severity: Severity, sentence: &str) -> Self {
         Self {
             kind,
             severity,
@@ -91,20 +91,20 @@ impl Trouble {
 
 /// All that is wrong now with one topic, one of its groups, and the cluster. Empty in a healthy run.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Troubles {
+pub struct Symptoms {
     /// The worst first.
-    list: Vec<Trouble>,
-    /// By partition: the records of [`TroubleKind::RecordsWait`].
+    list: Vec<Symptom>,
+    /// By partition: the records of [`SymptomKind::RecordsWait`].
     waiting: Vec<u64>,
 }
 
-impl Troubles {
-    /// The troubles of the topic and the group that the run shows.
+impl Symptoms {
+    /// The symptoms of the topic and the group that the run shows.
     pub fn from_run(run: &Run) -> Self {
         Self::from_view(run, run.focus(), &run.focus().view())
     }
 
-    /// The troubles of any topic and group of the run. `view` is the snapshot of `world`.
+    /// The symptoms of any topic and group of the run. `view` is the snapshot of `world`.
     pub fn from_view(run: &Run, world: Focus, view: &ClusterView) -> Self {
         let shown = run.focus();
         let observed = Observed {
@@ -125,20 +125,20 @@ impl Troubles {
     /// The same, but what a lesson intends is only a warning.
     #[must_use]
     pub fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
-        for trouble in self.list.iter_mut().filter(|one| intended.has(one.kind.as_intended())) {
-            trouble.severity = Severity::Warning;
+        for symptom in self.list.iter_mut().filter(|one| intended.has(one.kind.as_intended())) {
+            symptom.severity = Severity::Warning;
         }
         self.sorted()
     }
 
     fn sorted(mut self) -> Self {
-        // Sizes change all the time. An order by size would make equal troubles swap places.
-        sort_by_key(&mut self.list, |trouble| (trouble.severity, trouble.kind));
+        // Sizes change all the time. An order by size would make equal symptoms swap places.
+        sort_by_key(&mut self.list, |symptom| (symptom.severity, symptom.kind));
         self
     }
 
     /// All of them, the worst first.
-    pub fn iter(&self) -> impl Iterator<Item = &Trouble> + Clone {
+    pub fn iter(&self) -> impl Iterator<Item = &Symptom> + Clone {
         self.list.iter()
     }
 
@@ -148,57 +148,57 @@ impl Troubles {
     }
 
     /// The worst one.
-    pub fn worst(&self) -> Option<&Trouble> {
+    pub fn worst(&self) -> Option<&Symptom> {
         self.list.first()
     }
 
     /// The worst one of that kind.
-    pub fn of_kind(&self, kind: TroubleKind) -> Option<&Trouble> {
-        self.iter().find(|trouble| trouble.kind == kind)
+    pub fn of_kind(&self, kind: SymptomKind) -> Option<&Symptom> {
+        self.iter().find(|symptom| symptom.kind == kind)
     }
 
     /// The worst one of a partition.
-    pub fn of_partition(&self, index: u16) -> Option<&Trouble> {
+    pub fn of_partition(&self, index: u16) -> Option<&Symptom> {
         self.all_of_partition(index).next()
     }
 
     /// The worst one of a partition in one area: in front of its log, in it, or behind it.
-    pub fn of_partition_in(&self, index: u16, area: TroubleArea) -> Option<&Trouble> {
-        self.all_of_partition(index).find(|trouble| trouble.kind.area() == area)
+    pub fn of_partition_in(&self, index: u16, area: SymptomArea) -> Option<&Symptom> {
+        self.all_of_partition(index).find(|symptom| symptom.kind.area() == area)
     }
 
     /// All of a partition, the worst first.
-    pub fn all_of_partition(&self, index: u16) -> impl Iterator<Item = &Trouble> {
+    pub fn all_of_partition(&self, index: u16) -> impl Iterator<Item = &Symptom> {
         self.iter()
-            .filter(move |trouble| trouble.partitions.binary_search(&index).is_ok())
+            .filter(move |symptom| symptom.partitions.binary_search(&index).is_ok())
     }
 
     /// The worst one of any node.
-    pub fn of_node(&self, node: NodeId) -> Option<&Trouble> {
-        self.iter().find(|trouble| trouble.nodes.contains(&node))
+    pub fn of_node(&self, node: NodeId) -> Option<&Symptom> {
+        self.iter().find(|symptom| symptom.nodes.contains(&node))
     }
 
     /// The worst one of a broker. That includes records that wait for it.
-    pub fn of_broker(&self, id: BrokerId) -> Option<&Trouble> {
+    pub fn of_broker(&self, id: BrokerId) -> Option<&Symptom> {
         self.of_node(id.into())
     }
 
     /// The worst one of a consumer. That includes the lag of its partitions.
-    pub fn of_consumer(&self, number: u8) -> Option<&Trouble> {
+    pub fn of_consumer(&self, number: u8) -> Option<&Symptom> {
         self.of_node(NodeId::Consumer(number))
     }
 
     /// The worst one of any producer of the topic.
-    pub fn of_producers(&self) -> Option<&Trouble> {
+    pub fn of_producers(&self) -> Option<&Symptom> {
         let is_producer = |node: &NodeId| matches!(node, NodeId::Producer(_));
-        self.iter().find(|trouble| trouble.nodes.iter().any(is_producer))
+        self.iter().find(|symptom| symptom.nodes.iter().any(is_producer))
     }
 
     /// The worst one of the group or of any of its consumers.
-    pub fn of_group(&self) -> Option<&Trouble> {
+    pub fn of_group(&self) -> Option<&Symptom> {
         let is_consumer = |node: &NodeId| matches!(node, NodeId::Consumer(_));
         self.iter()
-            .find(|trouble| trouble.is_of_group || trouble.nodes.iter().any(is_consumer))
+            .find(|symptom| symptom.is_of_group || symptom.nodes.iter().any(is_consumer))
     }
 
     /// The records for a partition that are stuck in the producers; 0 while writes go through in time.
@@ -206,39 +206,39 @@ impl Troubles {
         self.waiting.get(usize::from(partition)).copied().unwrap_or(0)
     }
 
-    /// The sentence of a trouble. If there are more of its kind, one sentence for all: `3 partitions fall behind: …`.
-    pub fn summed_up(&self, trouble: &Trouble) -> String {
+    /// The sentence of a symptom. If there are more of its kind, one sentence for all: `3 partitions fall behind: …`.
+    pub fn summed_up(&self, symptom: &Symptom) -> String {
         let alike = self
             .iter()
-            .filter(|other| (other.kind, other.severity) == (trouble.kind, trouble.severity));
+            .filter(|other| (other.kind, other.severity) == (symptom.kind, symptom.severity));
         let count = alike.clone().count();
         let records = records_wait(alike.map(|other| other.size).sum());
-        match trouble.kind {
-            _ if count < 2 => trouble.sentence.clone(),
-            TroubleKind::RecordsWait => format!("{records} in the producers"),
-            TroubleKind::PartitionBlocked => format!("Failing records block {count} partitions"),
-            TroubleKind::ConsumerDown => format!("{count} consumers do not read their partitions"),
-            TroubleKind::LagGrows => format!("{count} partitions fall behind: {records}"),
-            TroubleKind::LagStays => format!("{count} partitions stay behind: {records}"),
-            TroubleKind::LagDrains => format!("{count} partitions catch up: {records}"),
-            TroubleKind::BrokerDown => format!("{count} brokers are down"),
-            TroubleKind::BrokerCutOff => format!("{count} brokers are cut off"),
-            _ => trouble.sentence.clone(),
+        match symptom.kind {
+            _ if count < 2 => symptom.sentence.clone(),
+            SymptomKind::RecordsWait => format!("{records} in the producers"),
+            SymptomKind::PartitionBlocked => format!("Failing records block {count} partitions"),
+            SymptomKind::ConsumerDown => format!("{count} consumers do not read their partitions"),
+            SymptomKind::LagGrows => format!("{count} partitions fall behind: {records}"),
+            SymptomKind::LagStays => format!("{count} partitions stay behind: {records}"),
+            SymptomKind::LagDrains => format!("{count} partitions catch up: {records}"),
+            SymptomKind::BrokerDown => format!("{count} brokers are down"),
+            SymptomKind::BrokerCutOff => format!("{count} brokers are cut off"),
+            _ => symptom.sentence.clone(),
         }
     }
 
     /// Like [`Self::summed_up`], but without the number of records: `P3 falls behind`.
-    pub fn without_count(&self, trouble: &Trouble) -> String {
-        match trouble.kind {
-            TroubleKind::RecordsWait => "Writes wait".to_owned(),
-            TroubleKind::RecordsLost => "Acknowledged records are lost".to_owned(),
-            TroubleKind::SendsFail => "Records could not be sent".to_owned(),
-            TroubleKind::SlowWrites => "Writes are slow".to_owned(),
+    pub fn without_count(&self, symptom: &Symptom) -> String {
+        match symptom.kind {
+            SymptomKind::RecordsWait => "Writes wait".to_owned(),
+            SymptomKind::RecordsLost => "Acknowledged records are lost".to_owned(),
+            SymptomKind::SendsFail => "Records could not be sent".to_owned(),
+            SymptomKind::SlowWrites => "Writes are slow".to_owned(),
             // In the line of a lesson, `crashed` would read like an event of the open step.
-            TroubleKind::BrokerDown => self.summed_up(trouble).replace(" crashed", " is down"),
+            SymptomKind::BrokerDown => self.summed_up(symptom).replace(" crashed", " is down"),
             // The other sentences have their details behind a colon.
             _ => self
-                .summed_up(trouble)
+                .summed_up(symptom)
                 .split(": ")
                 .next()
                 .unwrap_or_default()
@@ -256,7 +256,7 @@ impl Troubles {
     }
 }
 
-/// What troubles are read from.
+/// What symptoms are read from.
 struct Observed<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
@@ -266,7 +266,7 @@ struct Observed<'a> {
 }
 
 impl Observed<'_> {
-    fn watch(&self) -> &TroubleWatch {
+    fn watch(&self) -> &SymptomWatch {
         &self.projections.watch
     }
 
@@ -302,7 +302,7 @@ fn records_wait(records: u64) -> String {
 }
 
 /// How bad the state of a process is, and the end of a sentence about it; `None` if the process runs.
-fn process_trouble(process: ProcessState) -> Option<(Severity, &'static str)> {
+fn process_symptom(process: ProcessState) -> Option<(Severity, &'static str)> {
     match process {
         ProcessState::Running | ProcessState::ShuttingDown => None,
         ProcessState::Stopped => Some((Severity::Warning, "is stopped")),

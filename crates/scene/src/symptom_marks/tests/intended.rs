@@ -11,7 +11,7 @@ use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use partitura_run::headline::HeadlineTone;
 use partitura_run::playback::Playback;
-use partitura_run::trouble::Severity;
+use partitura_run::symptom::Severity;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 
@@ -26,12 +26,12 @@ fn is_red(shape: &Shape) -> bool {
 /// All that is red now, in words.
 fn red(playback: &Playback) -> Vec<String> {
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
-    let line = StatusLine::from_playback(playback, Side::Left, &shown.troubles);
+    let line = StatusLine::from_playback(playback, Side::Left, &shown.symptoms);
     let line = line.filter(|line| line.tone == HeadlineTone::Bad);
     let mut red = Vec::from_iter(line.map(|line| format!("headline: {}", line.text)));
     let timeline = TimelineScene::from_playback(playback, None);
     let marks = timeline.marks.iter();
-    let marks = marks.filter(|mark| matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault | MarkKind::Truncated));
+    let marks = marks.filter(|mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault | MarkKind::Truncated));
     red.extend(marks.map(|mark| format!("timeline: {}", mark.label)));
     if playback.step_view().main_view() == ViewId::System {
         let layers = drawing(playback, playback.step_view(), WIDE).layers.into_iter();

@@ -1,8 +1,8 @@
-//! The kinds of trouble, and how bad they are.
+//! The kinds of symptom, and how bad they are.
 
 use partitura_lesson::IntendedSymptom;
 
-/// How bad a trouble is. A fault comes first in the order.
+/// How bad a symptom is. A fault comes first in the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
     /// Something has failed, or records are stuck: red.
@@ -29,9 +29,9 @@ impl Severity {
     }
 }
 
-/// The part of a record's way that a trouble is in.
+/// The part of a record's way that a symptom is in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TroubleArea {
+pub enum SymptomArea {
     /// From `send()` to the acknowledgement.
     Writing,
     /// The brokers, the controllers and the network.
@@ -42,10 +42,10 @@ pub enum TroubleArea {
     Systems,
 }
 
-/// What is wrong. Among troubles of the same [`Severity`], an earlier kind is the worse one: what happens to records
+/// What is wrong. Among symptoms of the same [`Severity`], an earlier kind is the worse one: what happens to records
 /// comes before its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum TroubleKind {
+pub enum SymptomKind {
     /// No broker runs. The size is the records that wait in the producers.
     ClusterDown,
     /// Acknowledged records are in no leader's log. A fault at first, and later a warning.
@@ -111,10 +111,10 @@ pub enum TroubleKind {
     UnderReplicated,
 }
 
-impl TroubleKind {
+impl SymptomKind {
     /// Where on a record's way it is, and its name in two or three words.
-    fn entry(self) -> (TroubleArea, &'static str) {
-        use TroubleArea::{Cluster, Reading, Systems, Writing};
+    fn entry(self) -> (SymptomArea, &'static str) {
+        use SymptomArea::{Cluster, Reading, Systems, Writing};
         match self {
             Self::ClusterDown => (Cluster, "cluster down"),
             Self::RecordsLost => (Cluster, "records lost"),
@@ -151,7 +151,7 @@ impl TroubleKind {
     }
 
     /// Where on a record's way it is.
-    pub fn area(self) -> TroubleArea {
+    pub fn area(self) -> SymptomArea {
         self.entry().0
     }
 

@@ -9,7 +9,7 @@ pub use cause::BottleneckCause;
 pub use cures::{Cure, factor as capacity_factor};
 pub use overload::{BROKER_LIMIT_PERMILLE, ConsumerLoad};
 
-use super::{process_trouble, records_wait};
+use super::{process_symptom, records_wait};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
@@ -130,7 +130,7 @@ impl Reader<'_> {
     /// The partition is not processed at all.
     fn standstill(&self) -> Option<Finding> {
         let (index, number) = (self.partition.index, self.consumer.node.number());
-        let down = process_trouble(self.consumer.process).map(|(_, state)| state);
+        let down = process_symptom(self.consumer.process).map(|(_, state)| state);
         if let Some(state) = down.or(self.consumer.stalled.then_some("hangs")) {
             let sentence = format!("consumer {number} {state}, and P{index} waits for it");
             return Some((BottleneckCause::NoConsumer, sentence));

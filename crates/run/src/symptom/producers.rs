@@ -1,7 +1,7 @@
-//! Troubles on the way from `send()` to the acknowledgement.
+//! Symptoms on the way from `send()` to the acknowledgement.
 
-use super::{Observed, Severity, Trouble, TroubleKind, is_cut_off, partition_names, partitions_with, records_wait};
-use crate::projections::watch::{TroubleWatch, Unacknowledged};
+use super::{Observed, Severity, Symptom, SymptomKind, is_cut_off, partition_names, partitions_with, records_wait};
+use crate::projections::watch::{SymptomWatch, Unacknowledged};
 use partitura_engine::base::{BrokerId, Micros, NodeId, ShortMap};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::wire::Acks;
@@ -28,17 +28,17 @@ struct Stuck {
 }
 
 /// Returns the stuck records of each partition.
-pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let (view, watch) = (observed.view, observed.watch());
     let Some(topic) = observed.world.topic_id() else {
         return Vec::new();
     };
-    let usual_us = TroubleWatch::usual_ack_us(observed.world);
+    let usual_us = SymptomWatch::usual_ack_us(observed.world);
     let mut waiting = vec![0; view.partitions.len()];
     let mut stuck: ShortMap<Awaited, Stuck> = ShortMap::new();
     let (mut unwritable, mut slow, mut slowest_us) = (Vec::new(), Vec::new(), 0);
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
-        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + TroubleWatch::round_trips_us(observed.world);
+        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + SymptomWatch::round_trips_us(observed.world);
         let is_out = partition.unavailable_since_us.is_some_and(is_out);
         let lanes = watch.unacknowledged(topic.partition_at(partition.index));
         let is_stuck = |lane: &&Unacknowledged| lane.is_stuck(view.now_us, usual_us, is_out);
@@ -68,12 +68,12 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
     );
     if !unwritable.is_empty() {
         let sentence = partitions_with(&unwritable, "cannot be written", "cannot be written");
-        list.push(Trouble::new(TroubleKind::Unwritable, Severity::Fault, &sentence).in_partitions(unwritable));
+        list.push(Symptom::new(SymptomKind::Unwritable, Severity::Fault, &sentence).in_partitions(unwritable));
     }
     if !slow.is_empty() {
         let sentence = format!("writes to {} take {}", partition_names(&slow), seconds_down(slowest_us));
-        let trouble = Trouble::new(TroubleKind::SlowWrites, Severity::Warning, &sentence).in_partitions(slow);
-        list.push(trouble.at_nodes(view.producers.iter().map(|producer| producer.node)));
+        let symptom = Symptom::new(SymptomKind::SlowWrites, Severity::Warning, &sentence).in_partitions(slow);
+        list.push(symptom.at_nodes(view.producers.iter().map(|producer| producer.node)));
     }
     of_send(observed, list);
     waiting
@@ -111,21 +111,21 @@ fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option
         .map(|one| one.id)
 }
 
-fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Trouble {
+fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Symptom {
     let (what, broker) = match awaited {
         Awaited::Broker(id) => (observed.name(id.into()), Some(id.into())),
         Awaited::Leader => ("a leader".to_owned(), None),
         Awaited::Replicas => ("more in-sync replicas".to_owned(), None),
     };
     let sentence = format!("{} for {what}", records_wait(stuck.records));
-    Trouble::new(TroubleKind::RecordsWait, Severity::Fault, &sentence)
+    Symptom::new(SymptomKind::RecordsWait, Severity::Fault, &sentence)
         .in_partitions(stuck.partitions)
         .at_nodes(stuck.producers.into_iter().chain(broker))
         .with_size(stuck.records)
 }
 
 /// What the applications notice: `send()` blocks, records fail, or a quota holds them back.
-fn of_send(observed: &Observed, list: &mut Vec<Trouble>) {
+fn of_send(observed: &Observed, list: &mut Vec<Symptom>) {
     let (view, watch) = (observed.view, observed.watch());
     let (mut blocked, mut backlog, mut failing, mut failed) = (Vec::new(), 0, Vec::new(), 0);
     for producer in &view.producers {
@@ -146,13 +146,13 @@ fn of_send(observed: &Observed, list: &mut Vec<Trouble>) {
             [only] => format!("{} is blocked in send()", observed.name(only)),
             _ => format!("{} producers are blocked in send()", blocked.len()),
         };
-        let trouble = Trouble::new(TroubleKind::SendBlocked, Severity::Fault, &sentence);
-        list.push(trouble.at_nodes(blocked).with_size(backlog));
+        let symptom = Symptom::new(SymptomKind::SendBlocked, Severity::Fault, &sentence);
+        list.push(symptom.at_nodes(blocked).with_size(backlog));
     }
     if !failing.is_empty() {
         let sentence = format!("{} could not be sent", counted(failed, "record"));
-        let trouble = Trouble::new(TroubleKind::SendsFail, Severity::Fault, &sentence);
-        list.push(trouble.at_nodes(failing).with_size(failed));
+        let symptom = Symptom::new(SymptomKind::SendsFail, Severity::Fault, &sentence);
+        list.push(symptom.at_nodes(failing).with_size(failed));
     }
     let producers = view.producers.iter().map(|producer| producer.node);
     let clients = producers.chain(view.consumers.iter().map(|consumer| consumer.node));
@@ -163,5 +163,5 @@ fn of_send(observed: &Observed, list: &mut Vec<Trouble>) {
         _ => format!("{} clients", throttled.len()),
     };
     let sentence = format!("a quota slows {who}");
-    list.push(Trouble::new(TroubleKind::Throttled, Severity::Warning, &sentence).at_nodes(throttled));
+    list.push(Symptom::new(SymptomKind::Throttled, Severity::Warning, &sentence).at_nodes(throttled));
 }

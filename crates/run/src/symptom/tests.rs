@@ -1,4 +1,4 @@
-use super::TroubleKind::*;
+use super::SymptomKind::*;
 use super::*;
 use crate::link::Link;
 use partitura_engine::base::Micros;
@@ -14,21 +14,21 @@ fn open(parts: &str) -> Run {
     Run::open(link.plan(Rc::new(Scenario::built_in("empty-cluster").unwrap()))).unwrap()
 }
 
-fn at(run: &mut Run, at_us: Micros) -> Troubles {
+fn at(run: &mut Run, at_us: Micros) -> Symptoms {
     assert!(run.advance_to(at_us, || true));
-    Troubles::from_run(run)
+    Symptoms::from_run(run)
 }
 
-fn worst(parts: &str, seconds: u64) -> Trouble {
-    let troubles = at(&mut open(parts), seconds * SECOND);
-    troubles
+fn worst(parts: &str, seconds: u64) -> Symptom {
+    let symptoms = at(&mut open(parts), seconds * SECOND);
+    symptoms
         .worst()
         .unwrap_or_else(|| panic!("{parts}: all is well"))
         .clone()
 }
 
-/// The kind of the worst trouble, whenever it changes. It looks ten times a second, as the page does.
-fn story(parts: &str, seconds: u64) -> Vec<Option<TroubleKind>> {
+/// The kind of the worst symptom, whenever it changes. It looks ten times a second, as the page does.
+fn story(parts: &str, seconds: u64) -> Vec<Option<SymptomKind>> {
     let mut run = open(parts);
     let mut kinds: Vec<_> = (0..=seconds * 10)
         .map(|tenth| at(&mut run, tenth * SECOND / 10).worst().map(|worst| worst.kind))
@@ -59,21 +59,21 @@ fn a_healthy_run_is_quiet_from_its_first_moment() {
 #[test]
 fn records_wait_for_a_leader_that_is_cut_off_although_it_has_a_successor() {
     let mut run = open("rate=20;@18=cut:b1:all");
-    let troubles = at(&mut run, 42 * SECOND);
+    let symptoms = at(&mut run, 42 * SECOND);
     let writes = run.focus().writes();
     let waiting = writes.sent - writes.acknowledged;
-    let worst = troubles.worst().unwrap();
+    let worst = symptoms.worst().unwrap();
     assert_eq!(worst.sentence, format!("{waiting} records wait for broker 1"));
     assert_eq!(
-        (worst.size, troubles.waiting_for(1), troubles.waiting_for(0)),
+        (worst.size, symptoms.waiting_for(1), symptoms.waiting_for(0)),
         (waiting, waiting, 0)
     );
-    assert_eq!(troubles.of_producers(), Some(worst));
-    assert_eq!(troubles.of_broker(BrokerId(1)), Some(worst));
-    assert_eq!(troubles.of_partition(1), Some(worst));
-    assert_eq!(troubles.of_kind(Unwritable).unwrap().partitions, [1]);
-    assert_eq!(troubles.of_partition(2).unwrap().kind, UnderReplicated);
-    assert_eq!(troubles.of_broker(BrokerId(2)), None);
+    assert_eq!(symptoms.of_producers(), Some(worst));
+    assert_eq!(symptoms.of_broker(BrokerId(1)), Some(worst));
+    assert_eq!(symptoms.of_partition(1), Some(worst));
+    assert_eq!(symptoms.of_kind(Unwritable).unwrap().partitions, [1]);
+    assert_eq!(symptoms.of_partition(2).unwrap().kind, UnderReplicated);
+    assert_eq!(symptoms.of_broker(BrokerId(2)), None);
 }
 
 #[test]
@@ -109,8 +109,8 @@ fn a_failover_is_told_without_flicker() {
 fn a_copy_that_cannot_be_written_is_named_all_the_time() {
     let mut run = open("rate=20;failure.policy=retry-topics;retry.max.message.bytes=100;poison=offset:1:5");
     for tenth in 100..110 {
-        let troubles = at(&mut run, tenth * SECOND / 10);
-        let blocked = troubles.of_kind(PartitionBlocked).expect("P1 is blocked");
+        let symptoms = at(&mut run, tenth * SECOND / 10);
+        let blocked = symptoms.of_kind(PartitionBlocked).expect("P1 is blocked");
         assert!(blocked.sentence.contains("is too large, and blocks P1"), "{blocked:?}");
     }
 }
@@ -135,13 +135,13 @@ fn each_kind_has_its_cause() {
         ("acks=1;@5=cut:b1:b2,b3;@8=crash:b1", 22, RecordsLost),
         ("@5=impair:p:b:400:0", 15, SlowWrites),
     ] {
-        let troubles = at(&mut open(&format!("rate=20;{parts}")), seconds * SECOND);
-        assert!(troubles.of_kind(kind).is_some(), "{parts}: {troubles:#?}");
+        let symptoms = at(&mut open(&format!("rate=20;{parts}")), seconds * SECOND);
+        assert!(symptoms.of_kind(kind).is_some(), "{parts}: {symptoms:#?}");
     }
 }
 
 #[test]
-fn the_troubles_of_a_moment_do_not_depend_on_the_way_to_it() {
+fn the_symptoms_of_a_moment_do_not_depend_on_the_way_to_it() {
     let parts = "rate=2000;processing.ms=1;@12=cut:b1:all;@14=crash:c3";
     let moment = 21_234_567;
     let straight = at(&mut open(parts), moment);
@@ -157,10 +157,10 @@ fn the_troubles_of_a_moment_do_not_depend_on_the_way_to_it() {
 }
 
 #[test]
-fn troubles_of_one_kind_are_summed_up() {
-    let troubles = at(&mut open("rate=100;processing.ms=500"), 10 * SECOND);
-    let records: u64 = troubles.iter().map(|trouble| trouble.size).sum();
+fn symptoms_of_one_kind_are_summed_up() {
+    let symptoms = at(&mut open("rate=100;processing.ms=500"), 10 * SECOND);
+    let records: u64 = symptoms.iter().map(|symptom| symptom.size).sum();
     let sentence = format!("3 partitions fall behind: {records} records wait");
-    assert_eq!(troubles.summed_up(troubles.worst().unwrap()), sentence);
-    assert_eq!(troubles.description(), Some(format!("Trouble: {sentence}.")));
+    assert_eq!(symptoms.summed_up(symptoms.worst().unwrap()), sentence);
+    assert_eq!(symptoms.description(), Some(format!("Trouble: {sentence}.")));
 }

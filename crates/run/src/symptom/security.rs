@@ -1,15 +1,15 @@
 //! Clients that a secured cluster refuses.
 
-use super::{Observed, Severity, Trouble, TroubleKind};
+use super::{Observed, Severity, Symptom, SymptomKind};
 use crate::why::PermissionStatus;
 use partitura_engine::base::NodeId;
 
-pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     let (world, refusals) = (observed.world, &observed.watch().refusals);
     let is_shown = |client: &NodeId| world.shows(*client) && world.is_running(*client);
     let mut add = |client: NodeId, sentence: String| {
-        let trouble = Trouble::new(TroubleKind::Refused, Severity::Fault, &sentence);
-        list.push(trouble.at_nodes([client]));
+        let symptom = Symptom::new(SymptomKind::Refused, Severity::Fault, &sentence);
+        list.push(symptom.at_nodes([client]));
     };
     for client in refusals.shut_out(observed.view.now_us).filter(is_shown) {
         add(client, format!("{} cannot authenticate", observed.name(client)));

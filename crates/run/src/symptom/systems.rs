@@ -1,0 +1,34 @@
+//! Symptoms of the other processes: producers, share groups, workers, the systems around Kafka, and the other region.
+
+use super::{Observed, Severity, Symptom, SymptomKind, process_symptom};
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::trace::Region;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
+    let world = observed.world;
+    for node in observed
+        .watch()
+        .failed_processes()
+        .filter(|node| world.shows(*node) || is_system(*node))
+    {
+        if let Some((severity, state)) = world.process_of(node).and_then(process_symptom) {
+            let sentence = format!("{} {state}", observed.name(node));
+            list.push(Symptom::new(SymptomKind::ProcessDown, severity, &sentence).at_nodes([node]));
+        }
+    }
+    if world.remote_store().has_fault() {
+        let sentence = "the remote store refuses calls";
+        list.push(Symptom::new(SymptomKind::StoreFails, Severity::Warning, sentence));
+    }
+    if let Some(west) = world.region(Region::West)
+        && !west.brokers().any(|broker| west.is_running(broker.id().into()))
+    {
+        let symptom = Symptom::new(SymptomKind::RegionDown, Severity::Fault, "the region west is down");
+        list.push(symptom.at_nodes([NodeId::System(System::Link)]));
+    }
+}
+
+/// The systems belong to no topic.
+fn is_system(node: NodeId) -> bool {
+    matches!(node, NodeId::System(_))
+}
