@@ -8,7 +8,7 @@ pub fn symptom_badge(mark: Option<&SymptomMark>) -> Html {
     let Some(mark) = mark else { return Html::default() };
     html! {
         <span class={classes!("trouble-badge", mark.severity.class())} title={mark.sentence.clone()}>
-            <i aria-hidden="true">{ mark.severity.sign() }</i>{ &mark.label }
+            <i aria-hidden="true">{ mark.severity.symbol() }</i>{ &mark.label }
         </span>
     }
 }

@@ -14,7 +14,7 @@ use partitura_words::time_exact;
 use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
-pub fn time_sign(playback: &Playback) -> Html {
+pub fn time_symbol(playback: &Playback) -> Html {
     let (id, words) = match (playback.later().map(Later::words), playback.is_fast_forward()) {
         (Some(later), _) => ("later", later),
         (None, true) => ("fast-forward", "fast forward".to_owned()),
@@ -92,7 +92,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 { button("quiet watch-again", "watch-again").screen_only().on(play)
                     .html(html! { <>{ sign(Icon::Replay) }<span>{ "Watch again" }</span></> }) }
             }
-            { time_sign(playback) }
+            { time_symbol(playback) }
         </div>
     }
 }

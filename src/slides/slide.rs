@@ -8,7 +8,7 @@ use crate::components::button::button;
 use crate::components::topics;
 use crate::context::{Pace, PageState, address, use_run};
 use crate::lesson::Task;
-use crate::lesson::caption::time_sign;
+use crate::lesson::caption::time_symbol;
 use crate::lesson::control::StepControl;
 use crate::views::Picture;
 use partitura_lesson::Detail;
@@ -66,7 +66,7 @@ pub fn Slide() -> Html {
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
             if playback.is_lesson() && state.beat(&page) != Beat::Remember { <StepControl /> }
-            { time_sign(playback) }
+            { time_symbol(playback) }
             { parts::foot(playback, steps(&page), way_out(&page, &on), &on) }
         </main>
     }

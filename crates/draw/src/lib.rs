@@ -1,4 +1,4 @@
-//! What all pictures are drawn with: geometry, shapes, motion, and one sign for each thing.
+//! What all pictures are drawn with: geometry, shapes, motion, and one symbol for each thing.
 //!
 //! All places and sizes are in CSS pixels, and y grows downwards.
 //!
@@ -15,9 +15,9 @@ mod length;
 mod motion;
 mod path;
 mod shape;
-pub mod signs;
 mod sprites;
 mod svg;
+pub mod symbols;
 mod tag_places;
 mod theme;
 mod tile;

@@ -36,7 +36,7 @@ pub fn said(drain: &Drain) -> String {
     }
 }
 
-/// A sign, a short word, a longer one and the reason for a lag that never drains.
+/// A symbol, a short word, a longer one and the reason for a lag that never drains.
 fn never(why: NeverWhy) -> [&'static str; 4] {
     match why {
         NeverWhy::NoLeader => ["!", "stuck", "no leader", "it has no leader, so it cannot be read"],
@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn never_has_a_sign_a_word_and_a_reason() {
+    fn never_has_a_symbol_a_word_and_a_reason() {
         assert_eq!(short(NEVER).as_deref(), Some("↑"));
         assert_eq!(line(NEVER).as_deref(), Some("falling behind"));
         let drain = Drain {

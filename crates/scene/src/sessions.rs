@@ -1,7 +1,7 @@
 //! The session that the active controller keeps for a broker, and that its heartbeats extend (KIP-631).
 
 use crate::process::ProcessStatus;
-use partitura_draw::signs::SessionState;
+use partitura_draw::symbols::SessionState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::{CutView, Focus};

@@ -1,6 +1,6 @@
 //! The rules about the code around a consumer. No file of settings shows that, so they concern only a design.
 
-use super::rule::{Check, Harm, Rule, Sign};
+use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{Role, Settings};
 use crate::cure::Change;
@@ -16,7 +16,10 @@ pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Aborted records are read",
         story: "The writer of the topic aborts its transactions.",
-        harm: Harm::new("processed their records all the same", Sign::Grows(Measure::PROCESSED)),
+        harm: Harm::new(
+            "processed their records all the same",
+            Criterion::Grows(Measure::PROCESSED),
+        ),
         check: Check::Client(Role::Consumer, |client, _| {
             // It stands for the writers of its topics.
             client.settings.get(Setting::TRANSACTIONAL_ID)?;
@@ -37,7 +40,7 @@ pub(super) static RULES: [Rule; 7] = [
         story: "The database has just gone down.",
         harm: Harm::new(
             "used up three attempts in a moment",
-            Sign::Above(Measure::FAILED_ATTEMPTS, 2),
+            Criterion::Above(Measure::FAILED_ATTEMPTS, 2),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
             let (setting, waits_ms) = (Setting::RETRY_DELAYS_MS, waits_ms(&client.settings)?);
@@ -104,7 +107,10 @@ pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "No DLQ for a poison pill",
         story: "Records arrive that the consumer can never process. It retries the first one for ever.",
-        harm: Harm::new("blocked the records behind it", Sign::Above(Measure::UNPROCESSED, 40)),
+        harm: Harm::new(
+            "blocked the records behind it",
+            Criterion::Above(Measure::UNPROCESSED, 40),
+        ),
         check: Check::Client(Role::Consumer, |client, _| {
             client.settings.get(Setting::RETRY_POISON)?;
             let is_endless = client.settings.value(Setting::RETRY_POISON) == Some("on")
@@ -122,7 +128,7 @@ pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Retries end within a minute",
         story: "The database needs its records in order, and is down for a minute. A redrive cannot restore that order.",
-        harm: Harm::new("sent good records to the DLQ", Sign::Grows(Measure::DEAD_LETTERS)),
+        harm: Harm::new("sent good records to the DLQ", Criterion::Grows(Measure::DEAD_LETTERS)),
         check: Check::Client(Role::Consumer, |client, _| {
             client.settings.get(Setting::RETRY_KEEP_ORDER)?;
             let gives_up = client.settings.value(Setting::FAILURE_POLICY)? != "stop";
@@ -144,7 +150,7 @@ pub(super) static RULES: [Rule; 7] = [
         title: "A count without transactions",
         story: "The step crashes after it has written its changelog, and before it commits. It restores the counts, and \
                 reads the same records again.",
-        harm: Harm::new("counted records twice", Sign::Grows(Measure::MISCOUNTED)),
+        harm: Harm::new("counted records twice", Criterion::Grows(Measure::MISCOUNTED)),
         check: Check::Client(Role::Consumer, |client, _| {
             let counts = client.settings.value(Setting::STREAM_OPERATION)? == "count";
             let is_at_least_once = client.settings.value(Setting::PROCESSING_GUARANTEE) != Some(EXACTLY_ONCE);

@@ -1,6 +1,6 @@
 //! The rules about the settings of brokers, and about the controllers.
 
-use super::rule::{Check, Harm, Rule, Sign};
+use super::rule::{Check, Criterion, Harm, Rule};
 use crate::cure::Change;
 use crate::state::ClusterState;
 use partitura_engine::observe::Measure;
@@ -42,7 +42,7 @@ pub(super) static RULES: [Rule; 5] = [
         title: "Fewer than three controllers",
         story: "One controller is killed, and so is a leader. Without a majority of the controllers, no new leader is \
                 elected.",
-        harm: Harm::new("stopped writes for more than 20 s", Sign::Stops(20)),
+        harm: Harm::new("stopped writes for more than 20 s", Criterion::Stops(20)),
         check: Check::Controllers(|quorum| quorum.size < 3),
         inject_faults: |moment| {
             let real = moment.quorum.filter(|_| !moment.is_cured);
@@ -64,7 +64,7 @@ pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "A long broker.session.timeout.ms",
         story: "A leader is killed.",
-        harm: Harm::new("stopped writes for more than 11 s", Sign::Stops(11)),
+        harm: Harm::new("stopped writes for more than 11 s", Criterion::Stops(11)),
         check: Check::Brokers(|brokers| {
             let is_long = brokers.number(Setting::BROKER_SESSION_TIMEOUT_MS)? > 12_000;
             let change = Change::default().with(Setting::BROKER_SESSION_TIMEOUT_MS, 9_000);
@@ -102,7 +102,7 @@ pub(super) static RULES: [Rule; 5] = [
         story: "One of three brokers stops. Sometimes it is the one that coordinates the group.",
         harm: Harm::new(
             "stopped the commits of the whole group",
-            Sign::Above(Measure::LAG_MS, 5_000),
+            Criterion::Above(Measure::LAG_MS, 5_000),
         ),
         check: Check::Brokers(|brokers| {
             // The topic has the brokers' minimum. With 3, three copies would stop at each restart, too.

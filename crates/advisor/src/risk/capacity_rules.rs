@@ -1,6 +1,6 @@
 //! The rules about the size of a group. No file of settings shows its load, so they concern only a design.
 
-use super::rule::{Check, Harm, Rule, Sign};
+use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{Role, Settings};
 use crate::cure::Change;
@@ -14,7 +14,7 @@ const MAX_UTILIZATION_PERCENT: u64 = 80;
 const CURED_UTILIZATION_PERCENT: u64 = 50;
 /// The time for one record in the runs of these rules. So a rate is also a utilization in percent.
 const PROCESSING_MS: u64 = 10;
-const FALLS_BEHIND: Harm = Harm::new("fell behind", Sign::Above(Measure::UNPROCESSED, 100));
+const FALLS_BEHIND: Harm = Harm::new("fell behind", Criterion::Above(Measure::UNPROCESSED, 100));
 
 pub(super) static RULES: [Rule; 3] = [
     Rule {
@@ -47,7 +47,7 @@ pub(super) static RULES: [Rule; 3] = [
         story: "The group has more consumers than partitions.",
         harm: Harm::new(
             "left consumers without work",
-            Sign::Exceeds(Measure::CONSUMERS, Measure::CONSUMERS_WITH_WORK),
+            Criterion::Exceeds(Measure::CONSUMERS, Measure::CONSUMERS_WITH_WORK),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
             // One more is a standby.

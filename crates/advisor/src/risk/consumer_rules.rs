@@ -1,6 +1,6 @@
 //! The rules about consumers.
 
-use super::rule::{Check, Harm, Rule, Sign};
+use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings, Syntax};
 use crate::cure::Change;
@@ -50,7 +50,7 @@ pub(super) static RULES: [Rule; 7] = [
         title: "max.poll.records does not fit into max.poll.interval.ms",
         story: "The consumer has a backlog, and a slow database. It does not finish the records of one poll in time. \
                 Both times are shortened here.",
-        harm: Harm::new("processed records again", Sign::Grows(Measure::REDELIVERED)),
+        harm: Harm::new("processed records again", Criterion::Grows(Measure::REDELIVERED)),
         check: Check::Client(Role::Consumer, |client, _| {
             let (records, fitting) = poll_and_limit(&client.settings);
             // librdkafka hands out one record at a time.
@@ -116,7 +116,7 @@ pub(super) static RULES: [Rule; 7] = [
                 rate, or else at 100 a second.",
         harm: Harm::new(
             "delayed half of the records by more than 100 ms",
-            Sign::Above(Measure::P50_US, 100_000),
+            Criterion::Above(Measure::P50_US, 100_000),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
             let is_large = client.settings.number(Setting::FETCH_MIN_BYTES)? > 1_000;
@@ -144,7 +144,7 @@ pub(super) static RULES: [Rule; 7] = [
         story: "A consumer crashes, and starts again at its last commit.",
         harm: Harm::new(
             "repeated more than 10 s of work",
-            Sign::Above(Measure::REDELIVERED, 300),
+            Criterion::Above(Measure::REDELIVERED, 300),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
             let (setting, interval_ms) = commit_interval(&client.settings)?;
@@ -170,7 +170,7 @@ pub(super) static RULES: [Rule; 7] = [
         story: "A consumer crashes, and does not come back.",
         harm: Harm::new(
             "left its partitions unread for a minute",
-            Sign::Above(Measure::LAG_MS, 50_000),
+            Criterion::Above(Measure::LAG_MS, 50_000),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
             let (setting, session_ms) = session(&client.settings);

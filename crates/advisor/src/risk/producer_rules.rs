@@ -1,6 +1,6 @@
 //! The rules about producers. Their runs have all pasted settings of the producer, so a cure must work beside them.
 
-use super::rule::{Check, Harm, Rule, Sign};
+use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::{is_idempotent, number_or_default};
 use crate::cluster::{Role, Settings};
 use crate::cure::Change;
@@ -40,7 +40,7 @@ pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "The producer is not idempotent",
         story: "The answers of a leader do not reach the producer until its request times out.",
-        harm: Harm::new("stored records twice", Sign::Grows(Measure::DUPLICATED)),
+        harm: Harm::new("stored records twice", Criterion::Grows(Measure::DUPLICATED)),
         check: Check::Client(Role::Producer, |client, _| {
             can_duplicate(&client.settings).then(|| with_idempotence(Change::default(), &client.settings))
         }),
@@ -100,7 +100,7 @@ pub(super) static RULES: [Rule; 5] = [
         story: "Nothing fails. Both write the same keys.",
         harm: Harm::new(
             "put the records of one key into two partitions, where they have no ordering",
-            Sign::Above(Measure::KEYS_SPREAD, 0),
+            Criterion::Above(Measure::KEYS_SPREAD, 0),
         ),
         check: Check::TwoHashes,
         inject_faults: |moment| {

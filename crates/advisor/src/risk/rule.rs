@@ -84,11 +84,11 @@ pub struct Harm {
     pub words: &'static str,
     /// Whether records are gone.
     pub loses_records: bool,
-    pub(crate) sign: Sign,
+    pub(crate) criterion: Criterion,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Sign {
+pub(crate) enum Criterion {
     /// This measure grows during the story.
     Grows(&'static Measure),
     /// This measure ends above a value.
@@ -101,15 +101,15 @@ pub(crate) enum Sign {
 
 impl Harm {
     pub(crate) const LOST: Self = Self::loss("lost acknowledged records", Measure::LOST);
-    pub(crate) const FAILED: Self = Self::new("failed to send records", Sign::Grows(Measure::FAILED));
-    pub(crate) const EXPELLED: Self = Self::new("threw it out of its group", Sign::Grows(Measure::REBALANCES));
-    pub(crate) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Sign::Stops(3));
+    pub(crate) const FAILED: Self = Self::new("failed to send records", Criterion::Grows(Measure::FAILED));
+    pub(crate) const EXPELLED: Self = Self::new("threw it out of its group", Criterion::Grows(Measure::REBALANCES));
+    pub(crate) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Criterion::Stops(3));
 
-    pub(crate) const fn new(words: &'static str, sign: Sign) -> Self {
+    pub(crate) const fn new(words: &'static str, criterion: Criterion) -> Self {
         Self {
             words,
             loses_records: false,
-            sign,
+            criterion,
         }
     }
 
@@ -117,17 +117,17 @@ impl Harm {
         Self {
             words,
             loses_records: true,
-            sign: Sign::Grows(measure),
+            criterion: Criterion::Grows(measure),
         }
     }
 
     /// Whether a story has done it, by the readings at its start and at its end.
     pub fn is_done(&self, start: &Reading, end: &Reading) -> bool {
-        match self.sign {
-            Sign::Grows(measure) => end.figure(measure) > start.figure(measure),
-            Sign::Above(measure, limit) => end.figure(measure) > limit,
-            Sign::Exceeds(one, other) => end.figure(one) > end.figure(other),
-            Sign::Stops(seconds) => end.stopped_us() > seconds * 1_000_000,
+        match self.criterion {
+            Criterion::Grows(measure) => end.figure(measure) > start.figure(measure),
+            Criterion::Above(measure, limit) => end.figure(measure) > limit,
+            Criterion::Exceeds(one, other) => end.figure(one) > end.figure(other),
+            Criterion::Stops(seconds) => end.stopped_us() > seconds * 1_000_000,
         }
     }
 }

@@ -48,7 +48,7 @@ pub struct Quorum {
 
 /// What the partitions say about a broker. The greatest counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Sign {
+enum Evidence {
     /// It has a copy, and nothing else is known.
     Copy,
     OutOfSync,
@@ -72,17 +72,18 @@ impl BrokerStates {
     }
 
     pub(super) fn from_cluster(cluster: &Cluster) -> Self {
-        let (known, signs) = (&cluster.brokers, signs(cluster));
+        let (known, evidences) = (&cluster.brokers, evidences(cluster));
         let is_whole = known.count.is_some_and(|count| count as usize == known.named.len());
-        let has_other_declared = known.is_declared && is_whole && signs.keys().any(|id| !known.named.contains_key(id));
+        let has_other_declared =
+            known.is_declared && is_whole && evidences.keys().any(|id| !known.named.contains_key(id));
         let count = known.count.filter(|_| !has_other_declared);
         // One `server.properties` names a broker, but no cluster.
-        let are_named_here = count.is_some() || !(signs.is_empty() || has_other_declared);
+        let are_named_here = count.is_some() || !(evidences.is_empty() || has_other_declared);
         let named = known
             .named
             .iter()
             .filter(|(_, broker)| are_named_here || broker.is_up.is_some());
-        let mut ids: Vec<NodeNumber> = signs.keys().chain(named.map(|(id, _)| id)).copied().collect();
+        let mut ids: Vec<NodeNumber> = evidences.keys().chain(named.map(|(id, _)| id)).copied().collect();
         sort(&mut ids);
         ids.dedup();
 
@@ -102,10 +103,10 @@ impl BrokerStates {
         ids.extend((first_free..=NodeNumber::MAX).take((wanted as usize).saturating_sub(ids.len())));
 
         let is_up = |id: &NodeNumber| known.named.get(id).and_then(|broker| broker.is_up);
-        let is_down = |id: &&NodeNumber| match signs.get(id) {
-            Some(Sign::Runs) => false,
+        let is_down = |id: &&NodeNumber| match evidences.get(id) {
+            Some(Evidence::Runs) => false,
             _ if is_up(id).is_some() => is_up(id) == Some(false),
-            sign => sign == Some(&Sign::OutOfSync),
+            evidence => evidence == Some(&Evidence::OutOfSync),
         };
         let shows_isr =
             |topic: &crate::cluster::Topic| topic.partitions.iter().any(|partition| partition.isr.is_some());
@@ -117,7 +118,8 @@ impl BrokerStates {
             knows_ids,
             down: ids.iter().filter(is_down).copied().collect(),
             knows_down: ids.iter().any(|id| is_up(id).is_some())
-                || (signs.values().any(|sign| *sign == Sign::Runs) && cluster.topics.values().any(shows_isr)),
+                || (evidences.values().any(|evidence| *evidence == Evidence::Runs)
+                    && cluster.topics.values().any(shows_isr)),
             is_down_inferred: ids.iter().filter(is_down).any(|id| is_up(id).is_none()),
             disputed: ids
                 .iter()
@@ -155,24 +157,24 @@ impl BrokerStates {
     }
 }
 
-fn signs(cluster: &Cluster) -> BTreeMap<NodeNumber, Sign> {
-    let mut signs = BTreeMap::new();
+fn evidences(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
+    let mut evidences = BTreeMap::new();
     for partition in cluster.topics.values().flat_map(|topic| &topic.partitions) {
         for replica in &partition.replicas {
-            let sign = match (partition.leader, &partition.isr) {
-                (Leader::Broker(leader), _) if leader == *replica => Sign::Runs,
+            let evidence = match (partition.leader, &partition.isr) {
+                (Leader::Broker(leader), _) if leader == *replica => Evidence::Runs,
                 // A new copy is not in sync yet. That says nothing about its broker.
-                _ if partition.adding.contains(replica) => Sign::Copy,
-                (Leader::None, _) => Sign::OutOfSync,
-                (_, Some(isr)) if isr.contains(replica) => Sign::Runs,
-                (_, Some(_)) => Sign::OutOfSync,
-                (_, None) => Sign::Copy,
+                _ if partition.adding.contains(replica) => Evidence::Copy,
+                (Leader::None, _) => Evidence::OutOfSync,
+                (_, Some(isr)) if isr.contains(replica) => Evidence::Runs,
+                (_, Some(_)) => Evidence::OutOfSync,
+                (_, None) => Evidence::Copy,
             };
-            let known = signs.entry(*replica).or_insert(sign);
-            *known = sign.max(*known);
+            let known = evidences.entry(*replica).or_insert(evidence);
+            *known = evidence.max(*known);
         }
     }
-    signs
+    evidences
 }
 
 fn quorum(cluster: &Cluster, brokers: &[NodeNumber]) -> Option<Quorum> {

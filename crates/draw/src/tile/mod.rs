@@ -238,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_offset_is_never_cut_without_a_sign() {
+    fn an_offset_is_never_cut_without_a_symbol() {
         let tile = |width| Tile::new(TileId::default(), KeyMark::blank(), Rect::new(0.0, 0.0, width, 20.0));
         let letters =
             [28.0, 25.0, 18.0, 12.0].map(|width| tile(width).numbered(1428).offset_text().unwrap_or_default());

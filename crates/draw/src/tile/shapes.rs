@@ -180,20 +180,20 @@ impl Tile {
         shapes
     }
 
-    /// A sign at the corner, because a colour alone says too little.
+    /// A symbol at the corner, because a colour alone says too little.
     fn badge(&self, shapes: &mut Vec<Shape>) {
         let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
         let at = Point::new(self.rect.right() - 2.0, self.rect.y);
         let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(at, radius);
-        let sign = |path| Ink::Paper.stroke(1.6).path(path);
+        let symbol = |path| Ink::Paper.stroke(1.6).path(path);
         match self.look {
             RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped => {
-                shapes.extend([disc(Ink::Bad), sign(PathData::cross(at, 0.38 * radius))]);
+                shapes.extend([disc(Ink::Bad), symbol(PathData::cross(at, 0.38 * radius))]);
             }
             RecordLook::Late => {
                 let mut mark = PathData::lines(&[(at.x, at.y - 0.5 * radius), (at.x, at.y + 0.05 * radius)]);
                 mark.add_lines(&[(at.x, at.y + 0.5 * radius), (at.x, at.y + 0.52 * radius)]);
-                shapes.extend([disc(Ink::Warn), sign(mark)]);
+                shapes.extend([disc(Ink::Warn), symbol(mark)]);
             }
             RecordLook::Again => {
                 let mut again = PathData::arc(at, 0.5 * radius, 0.78);

@@ -21,7 +21,7 @@ impl Severity {
     }
 
     /// A character for it, because colour is never the only sign.
-    pub fn sign(self) -> &'static str {
+    pub fn symbol(self) -> &'static str {
         match self {
             Self::Fault => "✕",
             Self::Warning => "!",

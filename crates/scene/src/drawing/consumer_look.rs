@@ -3,7 +3,7 @@
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
 use crate::symptom_marks::severity_ink;
-use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood};
+use partitura_draw::symbols::{CardPlaces, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::{Heat, Severity};
@@ -42,7 +42,7 @@ impl ConsumerLook {
             ),
             None => (self.notice.clone().unwrap_or_default(), None),
         };
-        let sign = Consumer {
+        let symbol = Consumer {
             number: self.node.map(NodeId::number),
             busy: self.busy.filter(|_| mood == Mood::Works),
             is_hot: Heat::from_load(self.busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
@@ -50,7 +50,7 @@ impl ConsumerLook {
             ..Consumer::new(mood)
         };
         let card = ConsumerCard {
-            sign,
+            symbol,
             name,
             notice,
             timeout: None,

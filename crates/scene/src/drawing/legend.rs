@@ -1,6 +1,7 @@
-//! The signs that all pictures share, each with its meaning. The samples are drawn by the code that draws the pictures.
+//! The symbols that all pictures share, each with its meaning. The samples are drawn by the code that draws the
+//! pictures.
 
-use partitura_draw::signs::{self, Badge, Consumer, Mood};
+use partitura_draw::symbols::{self, Badge, Consumer, Mood};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId, around};
 
 /// The room of a sample.
@@ -25,7 +26,7 @@ pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>)
         .collect()
 }
 
-pub(crate) fn shared_signs() -> Vec<LegendEntry> {
+pub(crate) fn shared_symbols() -> Vec<LegendEntry> {
     let (at, frame) = (SAMPLE.centre(), SAMPLE.inset(6.0));
     let badge = |badge: Badge| badge.shapes(Point::new(at.x - badge.width() / 2.0, at.y)).to_vec();
     let fault = Badge {
@@ -33,13 +34,13 @@ pub(crate) fn shared_signs() -> Vec<LegendEntry> {
         ..Badge::new("✕", Ink::Bad)
     };
     entries([
-        (signs::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
-        (signs::lane(frame, None), "A partition, or one replica of it."),
+        (symbols::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
+        (symbols::lane(frame, None), "A partition, or one replica of it."),
         (
             Consumer::new(Mood::Works).at_work(at, 13.0, 0.6),
             "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",
         ),
-        (signs::card(frame, true, None), "A process that is down."),
+        (symbols::card(frame, true, None), "A process that is down."),
         (
             badge(fault),
             "A fault: records are stuck or lost, or a process has failed.",

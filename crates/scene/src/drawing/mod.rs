@@ -16,7 +16,7 @@ mod thing;
 
 pub(crate) use consumer_look::ConsumerLook;
 pub use legend::{LegendEntry, SAMPLE};
-pub(crate) use legend::{entries, sample_tile, shared_signs};
+pub(crate) use legend::{entries, sample_tile, shared_symbols};
 pub(crate) use sheet::Sheet;
 pub use thing::{Click, Thing};
 

@@ -1,11 +1,11 @@
-//! The colour and the sign for the state of a process.
+//! The colour and the symbol for the state of a process.
 
 use super::ProcessStatus;
 use partitura_draw::Ink;
-use partitura_draw::signs::Mood;
+use partitura_draw::symbols::Mood;
 
 impl ProcessStatus {
-    /// How the sign of a consumer shows it.
+    /// How the symbol of a consumer shows it.
     pub(crate) fn mood(self, has_partitions: bool) -> Mood {
         match self {
             Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,

@@ -1,7 +1,7 @@
 //! [Symptoms](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
 
 use partitura_draw::Ink;
-use partitura_draw::signs::Badge;
+use partitura_draw::symbols::Badge;
 use partitura_engine::base::ShortMap;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::symptom::{Severity, Symptom, SymptomKind, Symptoms};
@@ -23,7 +23,7 @@ pub(crate) fn intended_symptom_ink(symptom: IntendedSymptom, intended: IntendedS
 /// A badge on a thing that has a symptom.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SymptomMark {
-    /// Its colour and its sign.
+    /// Its colour and its symbol.
     pub severity: Severity,
     /// A few words: `no leader`.
     pub label: String,
@@ -90,23 +90,23 @@ impl SymptomMark {
         self
     }
 
-    /// Its sign in a drawing. That of a fault is filled.
+    /// Its symbol in a drawing. That of a fault is filled.
     pub(crate) fn badge(&self) -> Badge {
         Badge {
             is_filled: self.severity == Severity::Fault,
             ..Badge::new(
-                format!("{} {}", self.severity.sign(), self.label),
+                format!("{} {}", self.severity.symbol(), self.label),
                 severity_ink(self.severity),
             )
         }
     }
 
-    /// The same, or only its sign if the words need more than that width.
+    /// The same, or only its symbol if the words need more than that width.
     pub(crate) fn badge_within(&self, width: f64) -> Badge {
         match self.badge() {
             whole if whole.width() <= width => whole,
             whole => Badge {
-                text: self.severity.sign().to_string(),
+                text: self.severity.symbol().to_string(),
                 ..whole
             },
         }

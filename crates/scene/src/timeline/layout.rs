@@ -111,7 +111,8 @@ pub struct PlacedMark {
     pub more: usize,
     /// The place of its time, from 0 to 1. Its stem stands there.
     pub x: f64,
-    /// How far its sign and its label stand to the right of the stem, in pixels, because other signs are in the way.
+    /// How far its symbol and its label stand to the right of the stem, in pixels, because other symbols are in the
+    /// way.
     pub shift_px: f64,
     /// 0 is the upper row.
     pub row: usize,
@@ -121,16 +122,16 @@ pub struct PlacedMark {
     pub label_px: Option<f64>,
 }
 
-/// Width of a sign, and of a letter of a label.
-const SIGN_PX: f64 = 22.0;
+/// Width of a symbol, and of a letter of a label.
+const SYMBOL_PX: f64 = 22.0;
 const LETTER_PX: f64 = 6.4;
 /// A label that would be cut to less is left out.
 const SHORTEST_LABEL_PX: f64 = 44.0;
 /// Number of rows of marks.
 pub const ROWS: usize = 2;
 
-/// Places the marks on an axis of `width` pixels: with labels if there is space, and else as signs. Marks that would
-/// overlap share a sign, but symptom and faults always have their own.
+/// Places the marks on an axis of `width` pixels: with labels if there is space, and else as symbols. Marks that would
+/// overlap share a symbol, but symptom and faults always have their own.
 pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
     let mut rows = Rows {
         placed: Vec::new(),
@@ -138,7 +139,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         width,
     };
     for (index, mark) in marks.iter().enumerate() {
-        let left = place(mark.at_us, span) * width - SIGN_PX / 2.0;
+        let left = place(mark.at_us, span) * width - SYMBOL_PX / 2.0;
         let spot = if is_symptom(mark) {
             rows.spot_for_symptom(mark, left)
         } else {
@@ -155,11 +156,11 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         let next = marks[index + 1..]
             .iter()
             .map(|m| place(m.at_us, span) * width)
-            .find(|next| *next > left + SIGN_PX);
-        let end = spot.left + SIGN_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
-        let next_is_far = next.is_none_or(|next| end < next - SIGN_PX / 2.0);
+            .find(|next| *next > left + SYMBOL_PX);
+        let end = spot.left + SYMBOL_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
+        let next_is_far = next.is_none_or(|next| end < next - SYMBOL_PX / 2.0);
         let labelled = end <= width && (other_is_free || next_is_far || is_symptom(mark));
-        rows.free[spot.row] = if labelled { end } else { spot.left + SIGN_PX };
+        rows.free[spot.row] = if labelled { end } else { spot.left + SYMBOL_PX };
         rows.placed.push(PlacedMark {
             mark: mark.clone(),
             more: spot.more,
@@ -178,7 +179,7 @@ fn is_symptom(mark: &Mark) -> bool {
     matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault | MarkKind::Fenced)
 }
 
-/// Faults of the same moment belong together, and need no further sign.
+/// Faults of the same moment belong together, and need no further symbol.
 fn is_at_once(one: &Mark, other: &Mark) -> bool {
     one.at_us == other.at_us && one.kind == MarkKind::Fault && other.kind == MarkKind::Fault
 }
@@ -202,8 +203,8 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for symptom: another mark loses a part of its label, or its sign. If signs of other symptom are in
-    /// both rows, its own sign moves to the right of them, but not its stem.
+    /// Makes space for symptom: another mark loses a part of its label, or its symbol. If symbols of other symptom are
+    /// in both rows, its own symbol moves to the right of them, but not its stem.
     /// Returns `None` if the same symptom is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
     fn spot_for_symptom(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
@@ -214,7 +215,7 @@ impl Rows {
             .filter_map(|row| self.placed.iter().rposition(|placed| placed.row == row))
             .collect();
         let width = self.width;
-        let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SIGN_PX / 2.0;
+        let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SYMBOL_PX / 2.0;
         let is_symptom = |placed: &PlacedMark| is_symptom(&placed.mark);
         let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_symptom(&self.placed[**place]);
         if let Some(place) = lasts.iter().find(without_words).copied() {
@@ -244,8 +245,8 @@ impl Rows {
             .min_by(|a, b| end(&self.placed[*a]).total_cmp(&end(&self.placed[*b])))?;
         let before = &mut self.placed[earliest];
         // Its count of further marks keeps its space.
-        let count_px = if before.more > 0 { SIGN_PX } else { 0.0 };
-        let left = (end(before) + count_px).min(width - SIGN_PX).max(left);
+        let count_px = if before.more > 0 { SYMBOL_PX } else { 0.0 };
+        let left = (end(before) + count_px).min(width - SYMBOL_PX).max(left);
         let space = left - end(before) - count_px - 8.0;
         before.labelled &= space >= SHORTEST_LABEL_PX;
         before.label_px = before.labelled.then_some(space);
@@ -330,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn close_marks_use_the_lower_row_and_then_share_a_sign() {
+    fn close_marks_use_the_lower_row_and_then_share_a_symbol() {
         let marks = [mark(10, "a rebalance"), mark(10, "another"), mark(10, "a third")];
         let placed = place_marks(&marks, 30 * SECOND, 1000.0);
         assert_eq!(placed.iter().map(|p| p.row).collect::<Vec<_>>(), [0, 1]);
@@ -344,15 +345,15 @@ mod tests {
         for row in 0..ROWS {
             let mut end = f64::NEG_INFINITY;
             for mark in placed.iter().filter(|p| p.row == row) {
-                let left = mark.x * 1000.0 - SIGN_PX / 2.0;
+                let left = mark.x * 1000.0 - SYMBOL_PX / 2.0;
                 assert!(left >= end, "row {row}: {left} is left of {end}");
                 end = left
                     + if mark.labelled {
-                        SIGN_PX + 6.0 + 20.0 * LETTER_PX
+                        SYMBOL_PX + 6.0 + 20.0 * LETTER_PX
                     } else {
-                        SIGN_PX
+                        SYMBOL_PX
                     };
-                assert!(end <= 1000.0 + SIGN_PX);
+                assert!(end <= 1000.0 + SYMBOL_PX);
             }
         }
     }
@@ -365,17 +366,17 @@ mod tests {
     }
 
     #[test]
-    fn symptom_has_a_sign_of_its_own() {
+    fn symptom_has_a_symbol_of_its_own() {
         let mut marks = vec![mark(10, "a rebalance"); 9];
         marks.push(symptom(10, "record limit"));
         marks.push(mark(10, "stable"));
         let placed = place_marks(&marks, 30 * SECOND, 1000.0);
-        let signs: Vec<(&str, bool, usize)> = placed
+        let symbols: Vec<(&str, bool, usize)> = placed
             .iter()
             .map(|p| (p.mark.label.as_str(), p.labelled, p.more))
             .collect();
         assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());
-        assert!(signs.contains(&("record limit", true, 2)), "{signs:?}");
+        assert!(symbols.contains(&("record limit", true, 2)), "{symbols:?}");
     }
 
     #[test]
@@ -397,7 +398,7 @@ mod tests {
         }
         let shifted: Vec<_> = placed.iter().filter(|pin| pin.shift_px > 0.0).collect();
         assert!(
-            shifted.len() == 1 && shifted[0].shift_px <= SIGN_PX + 1e-9,
+            shifted.len() == 1 && shifted[0].shift_px <= SYMBOL_PX + 1e-9,
             "only the third of one moment"
         );
         assert!(placed[0].label_px.is_some_and(|px| px < 80.0), "the label gives way");

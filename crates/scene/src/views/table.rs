@@ -5,7 +5,7 @@ use super::{
     system, windows,
 };
 use crate::details::ShownDetails;
-use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_signs};
+use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_symbols};
 use partitura_draw::Motion;
 use partitura_engine::sim::World;
 use partitura_lesson::ViewId;
@@ -19,7 +19,7 @@ pub struct DrawnView {
     /// Whether a run has the parts that it shows.
     pub applies: fn(&World) -> bool,
     draw: fn(&mut Sheet),
-    /// The signs that only this view has.
+    /// The symbols that only this view has.
     legend: fn(ShownDetails) -> Vec<LegendEntry>,
 }
 
@@ -146,8 +146,8 @@ impl DrawnView {
     }
 }
 
-/// The signs of that view with these details, and then those of all views.
+/// The symbols of that view with these details, and then those of all views.
 pub fn legend(view: ViewId, details: ShownDetails) -> Vec<LegendEntry> {
     let own = DrawnView::of(view).into_iter().flat_map(|view| (view.legend)(details));
-    own.chain(shared_signs()).collect()
+    own.chain(shared_symbols()).collect()
 }

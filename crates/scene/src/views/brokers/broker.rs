@@ -6,7 +6,7 @@ use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::signs::{self, Badge};
+use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
@@ -30,8 +30,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
         status => Some(status.ink()),
     };
     let mut shapes = match ink {
-        Some(ink) if !status.runs() || status == ProcessStatus::CutOff => signs::dead_card(rect, ink),
-        symptom => signs::card(rect, false, symptom),
+        Some(ink) if !status.runs() || status == ProcessStatus::CutOff => symbols::dead_card(rect, ink),
+        symptom => symbols::card(rect, false, symptom),
     };
     let state = match (status, disk) {
         (ProcessStatus::Paused, _) => Some("frozen".to_owned()),
@@ -104,7 +104,7 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
         22.0.. => seconds_down(session.left_us),
         _ => session.left_us.div_ceil(1_000_000).to_string(),
     });
-    signs::session(centre, radius, session.left, session.state, countdown.as_deref())
+    symbols::session(centre, radius, session.left, session.state, countdown.as_deref())
 }
 
 /// The last heartbeats as on a heart monitor: a line that ends now, with a spike for each. A silent broker's is flat.

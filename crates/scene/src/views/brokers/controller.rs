@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::{Session, is_cut};
 use crate::target::Target;
-use partitura_draw::signs::{self, Badge};
+use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::Micros;
 use partitura_lesson::Detail;
@@ -27,7 +27,7 @@ impl Heartbeat {
         let along = now.checked_sub(self.sent_us)? as f64 / self.interval_us.max(1) as f64;
         // It ends in front of the controller, and covers none of its words.
         let end = 1.0 - 0.5 * self.width / self.curve[0].distance(self.curve[2]).max(self.width);
-        (along < self.reach).then(|| signs::heart(point_on(&self.curve, along * end), self.width))
+        (along < self.reach).then(|| symbols::heart(point_on(&self.curve, along * end), self.width))
     }
 }
 
@@ -93,7 +93,7 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
         }
     };
     let line = |y: f64, size: f64, text: &str| words_at(rect.centre().x, rect.centre().y + y, size, text).middle();
-    let mut shapes = signs::card(rect, active.is_none(), None);
+    let mut shapes = symbols::card(rect, active.is_none(), None);
     if rect.h >= 40.0 {
         shapes.extend([
             ink.text(line(-7.0, 15.0, name).strong()),
@@ -132,7 +132,7 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
             shapes.push(Ink::Ok.stroke(2.0).faded(0.6).path(path));
         } else {
             shapes.push(Ink::Bad.stroke(2.0).dashed().path(path));
-            shapes.extend(signs::cross_sign(point_on(&curve, 0.5), 0.5 * width, Ink::Bad));
+            shapes.extend(symbols::cross_symbol(point_on(&curve, 0.5), 0.5 * width, Ink::Bad));
         }
         hearts.extend(broker.heartbeats_us.first().map(|sent_us| {
             let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);

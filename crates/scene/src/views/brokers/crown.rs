@@ -5,7 +5,7 @@ use super::replica::Face;
 use super::role::Role;
 use super::rows::Row;
 use crate::drawing::Sheet;
-use partitura_draw::signs::{Rule, crown};
+use partitura_draw::symbols::{Rule, crown};
 use partitura_draw::{Course, Ink, Point, Shape, around};
 use partitura_engine::base::{BrokerId, Micros};
 

@@ -3,7 +3,7 @@
 use super::Cluster;
 use super::rows::Row;
 use crate::drawing::Sheet;
-use partitura_draw::signs::Badge;
+use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, PathData, Point, Rect};
 use partitura_lesson::Detail;
 

@@ -1,8 +1,8 @@
-//! The signs of the picture, each with its meaning.
+//! The symbols of the picture, each with its meaning.
 
 use crate::details::ShownDetails;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
-use partitura_draw::signs::{self, Badge, Rule, SessionState, Stack};
+use partitura_draw::symbols::{self, Badge, Rule, SessionState, Stack};
 use partitura_draw::{Ink, Point, RecordLook, Rect, around};
 use partitura_lesson::Detail;
 
@@ -12,11 +12,11 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
     let always = [
         (
-            vec![signs::crown(at, 24.0, Rule::Rules)],
+            vec![symbols::crown(at, 24.0, Rule::Rules)],
             "The leader. Producers write to this replica.",
         ),
         (
-            vec![signs::crown(at, 24.0, Rule::Toppled)],
+            vec![symbols::crown(at, 24.0, Rule::Toppled)],
             "A leader that does not answer.",
         ),
         (
@@ -32,11 +32,11 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The leader does not have this record. This replica will delete it.",
         ),
         (
-            vec![signs::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
+            vec![symbols::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
             "A record that this replica does not have yet.",
         ),
         (
-            signs::no_entry_sign(at, 11.0).to_vec(),
+            symbols::no_entry_symbol(at, 11.0).to_vec(),
             "The replica that the waiting records wait for.",
         ),
     ];
@@ -58,17 +58,17 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Watermark,
-            vec![signs::watermark(at.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(at.x, (4.0, 32.0), true)],
             "The high watermark (HW): everything to its left is committed.",
         ),
         (
             Detail::Heartbeats,
-            vec![signs::heart(at, 20.0)],
+            vec![symbols::heart(at, 20.0)],
             "A heartbeat on its way to the controller. It is drawn much slower than it is.",
         ),
         (
             Detail::Heartbeats,
-            signs::session(at, 16.0, 0.7, SessionState::Alive, None),
+            symbols::session(at, 16.0, 0.7, SessionState::Alive, None),
             "What is left of the session timeout. Each heartbeat fills the ring again.",
         ),
         (
@@ -91,12 +91,12 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Commits,
-            signs::commit_mark(at.x, (6.0, 30.0)).to_vec(),
+            symbols::commit_mark(at.x, (6.0, 30.0)).to_vec(),
             "The committed offset of the group: after a crash it reads on from here.",
         ),
         (
             Detail::Commits,
-            signs::position_mark(at.x, (10.0, 30.0), true).to_vec(),
+            symbols::position_mark(at.x, (10.0, 30.0), true).to_vec(),
             "The position of the consumer: the next record that it gets.",
         ),
     ];

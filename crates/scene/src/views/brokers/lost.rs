@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{self, Stack};
+use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
 use partitura_words::{counted, grouped};
 
@@ -20,7 +20,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         if row.lost == 0 {
             if !sheet.playback.is_asking() {
                 let label = words_at(rect.centre().x, rect.centre().y, size, "0 lost").middle();
-                sheet.layer(&id, vec![signs::empty_card(rect), Ink::Soft.text(label)]);
+                sheet.layer(&id, vec![symbols::empty_card(rect), Ink::Soft.text(label)]);
             }
             continue;
         }
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         );
         let count = row.lost.min(MAX_TILES);
         let stack = Stack::fitting(room.inset(4.0), count, 40.0);
-        let mut shapes = signs::lane(rect, Some(Ink::Bad));
+        let mut shapes = symbols::lane(rect, Some(Ink::Bad));
         if stack.place(0).w >= 10.0 {
             let tile =
                 |place| Tile::new(TileId::default(), KeyMark::blank(), stack.place(place)).looking(RecordLook::Lost);

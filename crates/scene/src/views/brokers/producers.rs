@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::signs::{self, Stack};
+use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_lesson::ViewId;
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .symptoms
         .of_producers()
         .map(|symptom| severity_ink(symptom.severity));
-    let mut shapes = signs::card(rect, false, symptom);
+    let mut shapes = symbols::card(rect, false, symptom);
     let stuck: u64 = cluster
         .rows
         .iter()
@@ -57,7 +57,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .find(|label| label.width() <= rect.w + 2.0);
     let room = grid.header - if label.is_some() { 1.2 * size } else { 0.0 };
     let centre = Point::new(rect.centre().x, rect.y + 2.0 + room / 2.0);
-    shapes.extend(signs::producer(centre, (0.36 * room).min(0.3 * rect.w), Ink::Soft));
+    shapes.extend(symbols::producer(centre, (0.36 * room).min(0.3 * rect.w), Ink::Soft));
     shapes.extend(label.map(|label| ink.text(label)));
     sheet.layer("producers", shapes);
     for row in cluster.rows.iter().filter(|_| grid.parts.buffer) {
@@ -113,14 +113,14 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     shapes
 }
 
-/// The way of stuck records ends at a sign, below the copy that holds them up.
+/// The way of stuck records ends at a symbol, below the copy that holds them up.
 pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
         let way = hold_up(sheet, row).map(|symptom| blocked_way(cluster, row, symptom));
         if let Some(way @ [.., end]) = way.as_deref() {
             shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
-            shapes.extend(signs::no_entry_sign(*end, (cluster.grid.gap() * 0.24).max(5.0)));
+            shapes.extend(symbols::no_entry_symbol(*end, (cluster.grid.gap() * 0.24).max(5.0)));
         }
     }
     sheet.layer("barriers", shapes);

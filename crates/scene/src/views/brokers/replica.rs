@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, words_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
@@ -167,7 +167,7 @@ impl Cell<'_> {
 
     fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row) {
         let (rect, (index, broker)) = (self.face.rect, (self.replica.partition, self.replica.broker));
-        let mut shapes = signs::lane(rect, None);
+        let mut shapes = symbols::lane(rect, None);
         let edge = match self.role {
             Role::Leader => Some(Ink::Crown.stroke(2.0)),
             Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
@@ -266,7 +266,7 @@ impl Cell<'_> {
         }
         let mut shapes = draw_tiles(tiles.iter());
         let empty = (self.shown.len()..face.count).map(|place| face.slot(place));
-        shapes.extend((self.shown.len() < face.count).then(|| signs::empty_places(empty, Ink::Edge)));
+        shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_places(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
             shapes.extend(self.answers(row));
         }
@@ -336,7 +336,7 @@ impl Cell<'_> {
         let (half, y) = (name.width() / 2.0, name.at.y);
         let has_name = counts && face.below() >= 34.0 && 2.0 * half <= face.slots.w;
         let name = has_name.then(|| name.at(x.clamp(face.slots.x + half, face.slots.right() - half), y));
-        [signs::watermark(x, ends, counts)]
+        [symbols::watermark(x, ends, counts)]
             .into_iter()
             .chain(name.map(|name| Ink::Ok.text(name)))
             .collect()
@@ -353,10 +353,10 @@ impl Cell<'_> {
         let below = slots.bottom() + self.face.below().clamp(6.0, 10.0);
         let committed = partition
             .committed
-            .map(|offset| signs::commit_mark(x(offset), (slots.bottom(), below)));
+            .map(|offset| symbols::commit_mark(x(offset), (slots.bottom(), below)));
         let position = partition
             .position
-            .map(|offset| signs::position_mark(x(offset), (slots.y, slots.y + 4.0), true));
+            .map(|offset| symbols::position_mark(x(offset), (slots.y, slots.y + 4.0), true));
         committed.into_iter().chain(position).flatten().collect()
     }
 

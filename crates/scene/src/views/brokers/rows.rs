@@ -6,7 +6,7 @@ use crate::marks::pointed;
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use crate::worst_first::{PartitionHealth, rank, sort_by_cached_key};
-use partitura_draw::signs::{self, Badge};
+use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::base::Offset;
 use partitura_engine::observe::PartitionView;
@@ -188,7 +188,7 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
         .rev()
         .map(label)
         .find(|label| label.width() <= rect.w - 16.0);
-    let mut shapes = signs::lane(rect, symptom);
+    let mut shapes = symbols::lane(rect, symptom);
     shapes.push(
         symptom
             .unwrap_or(Ink::Soft)

@@ -4,7 +4,7 @@
 use super::Cluster;
 use super::rolling::new_ink;
 use crate::drawing::Sheet;
-use partitura_draw::signs::{Badge, padlock};
+use partitura_draw::symbols::{Badge, padlock};
 use partitura_draw::{Ink, Point};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::PartitionView;

@@ -3,7 +3,7 @@
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::signs::{self, Stack};
+use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
@@ -48,7 +48,7 @@ pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Int
     sheet.front.push(Ink::Text.text(label.fit(width)));
 }
 
-/// The sign of a client, and its name or else its number. A broker has only its name.
+/// The symbol of a client, and its name or else its number. A broker has only its name.
 pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: NodeId) {
     if matches!(node, NodeId::Broker(_)) {
         return title(sheet, centre, width, name(sheet, node));
@@ -56,24 +56,24 @@ pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: No
     let radius = 0.62 * sheet.font;
     let label = |text: String| words_at(0.0, centre.y, sheet.font + 1.0, text).strong();
     let label = label(name(sheet, node)).or(label(node.number().to_string()), width - 2.0 * radius - 8.0);
-    let sign = Point::new(centre.x - label.width() / 2.0 - 2.0, centre.y);
+    let symbol = Point::new(centre.x - label.width() / 2.0 - 2.0, centre.y);
     match node {
-        NodeId::Producer(_) => sheet.front.extend(signs::producer(sign, radius, Ink::Soft)),
+        NodeId::Producer(_) => sheet.front.extend(symbols::producer(symbol, radius, Ink::Soft)),
         _ => {
             let mood = ProcessStatus::of(node, sheet.world.world()).mood(true);
-            sheet.front.extend(signs::Consumer::new(mood).shapes(sign, radius));
+            sheet.front.extend(symbols::Consumer::new(mood).shapes(symbol, radius));
         }
     }
     let baseline = label.at.y;
     sheet
         .front
-        .push(Ink::Text.text(label.at(sign.x + radius + 4.0, baseline)));
+        .push(Ink::Text.text(label.at(symbol.x + radius + 4.0, baseline)));
 }
 
 /// The card of a node, which opens its menu.
 pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<Ink>) {
     let (is_down, name) = (!sheet.world.is_there(node), name(sheet, node));
-    sheet.front.extend(signs::card(rect, is_down, symptom));
+    sheet.front.extend(symbols::card(rect, is_down, symptom));
     if is_down {
         sheet.say(format!("{name} is down."));
     }

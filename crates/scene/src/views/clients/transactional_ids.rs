@@ -5,7 +5,7 @@
 
 use super::parts::{card, name, purpose, signed_name, text, title};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
+use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::IntendedSymptom;
@@ -199,7 +199,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
     } else {
         Ink::Edge.stroke(1.5).dashed()
     };
-    sheet.front.extend(signs::door_key(Point::new(x, y), size, pen));
+    sheet.front.extend(symbols::door_key(Point::new(x, y), size, pen));
     let below = Point::new(lane.rect.right() + room / 2.0, y + size + line);
     title(sheet, below, room, id.to_string());
     let epoch = producer

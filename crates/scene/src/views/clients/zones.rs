@@ -4,8 +4,8 @@
 
 use super::parts::{band, card, highest_load, per_second, purpose, signed_name, stack, text, title, unread};
 use crate::drawing::Sheet;
-use partitura_draw::signs::Rule;
-use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
+use partitura_draw::symbols::Rule;
+use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_lesson::IntendedSymptom;
@@ -203,7 +203,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
     text(sheet, ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
     if leads > 0 {
-        let crown = signs::crown(
+        let crown = symbols::crown(
             Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line),
             line,
             Rule::Rules,

@@ -7,8 +7,8 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
-use partitura_draw::signs::{Rule, card, cross_sign, crown};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, signs, words_at};
+use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, words_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_words::counted;
 
@@ -83,7 +83,7 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<
         path.add_arrow(course.at(0.97), end, 7.0);
         return vec![Ink::Ok.stroke(2.0).path(path)];
     }
-    let cross = cross_sign(course.at(0.5), ((end.y - start.y) * 0.2).clamp(5.0, 9.0), Ink::Bad);
+    let cross = cross_symbol(course.at(0.5), ((end.y - start.y) * 0.2).clamp(5.0, 9.0), Ink::Bad);
     [Ink::Edge.stroke(1.5).dashed().path(course.path())]
         .into_iter()
         .chain(cross)
@@ -94,7 +94,7 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<
 fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, room: Rect) -> Vec<Shape> {
     let radius = (room.h * 0.38).min(room.w * 0.13);
     let centre = Point::new(room.x + radius * 1.2, room.centre().y);
-    let mut shapes = signs::session(centre, 1.15 * radius, session.left, session.state, None);
+    let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
     let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
     let has_room = room.h >= 22.0 && room.right() - start >= 4.0 * size;
@@ -125,7 +125,7 @@ fn replica(
     let Some(own) = copies().find(|copy| copy.broker == broker.id) else {
         return Vec::new();
     };
-    let mut shapes = signs::lane(cell, own.in_sync.then_some(Ink::Ok));
+    let mut shapes = symbols::lane(cell, own.in_sync.then_some(Ink::Ok));
     let (left, radius) = (cell.x + crown_place(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
     let places = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
     let places = places.min(own.last.len() as u64);

@@ -1,7 +1,7 @@
 //! The last entries of the metadata log. Each copy shows the same offsets, so one that is behind has empty places.
 
 use crate::drawing::Sheet;
-use partitura_draw::signs::crown_outline;
+use partitura_draw::symbols::crown_outline;
 use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
@@ -109,16 +109,20 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
 /// An entry has the colour of its epoch, and says what it is about.
 fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64), ids: &BrokerIds) -> Vec<Shape> {
     let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
-    let (paint, sign) = if is_committed {
+    let (paint, symbol) = if is_committed {
         (ink.fill().faded(opacity), Ink::OnKey)
     } else {
         (Ink::Paper.fill().edged(ink, 2.0), Ink::Text)
     };
-    let sign = if opacity < 1.0 { Ink::Soft } else { sign };
+    let symbol = if opacity < 1.0 { Ink::Soft } else { symbol };
     let mut shapes = vec![Ink::Paper.fill().record(rect), paint.record(rect)];
     let text = match &entry.record {
         MetadataRecord::LeaderChange { .. } => {
-            shapes.push(sign.fill().path(crown_outline(rect.centre(), rect.w.min(rect.h) * 0.7)));
+            shapes.push(
+                symbol
+                    .fill()
+                    .path(crown_outline(rect.centre(), rect.w.min(rect.h) * 0.7)),
+            );
             return shapes;
         }
         MetadataRecord::Partition { partition, .. } => format!("P{}", partition.index),
@@ -131,6 +135,6 @@ fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64),
     };
     let size = (rect.h * 0.4).clamp(10.0, 14.0);
     let label = words_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
-    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= 13.0).then(|| sign.text(label)));
+    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= 13.0).then(|| symbol.text(label)));
     shapes
 }

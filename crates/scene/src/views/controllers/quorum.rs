@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
 use crate::target::Target;
-use partitura_draw::signs::{Rule, card, cross_sign, crown};
+use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ClusterView, ControllerView};
@@ -101,7 +101,7 @@ fn link(view: &ClusterView, places: &Places, from: &ControllerView, to: &Control
         shapes.extend(ballot(course.at(0.3), size));
     }
     if !is_reached {
-        shapes.extend(cross_sign(course.at(0.8), size * 0.45, Ink::Bad));
+        shapes.extend(cross_symbol(course.at(0.8), size * 0.45, Ink::Bad));
     }
     shapes
 }

@@ -4,8 +4,8 @@ use super::places::Places;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::signs::{Consumer, Mood, Stack, card, cross_sign};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_draw::symbols::{Consumer, Mood, Stack, card, cross_symbol};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_run::projections::traffic::Samples;
@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     let mut shapes = edge(sheet, &inwards, Some(&traffic.sent).filter(|_| !is_stuck), index);
     shapes.extend(edge(sheet, &outwards, Some(&traffic.processed), index));
     if is_stuck {
-        shapes.extend(cross_sign(before, (bend * 0.4).clamp(6.0, 11.0), Ink::Bad));
+        shapes.extend(cross_symbol(before, (bend * 0.4).clamp(6.0, 11.0), Ink::Bad));
     }
     sheet.layer("way", shapes);
     producers(
@@ -69,7 +69,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     sheet.edge(courses, width)
 }
 
-/// The box of a client with its name, the centre and the radius of its sign, and the room below that.
+/// The box of a client with its name, the centre and the radius of its symbol, and the room below that.
 fn client(
     sheet: &Sheet,
     rect: Rect,
@@ -94,7 +94,7 @@ fn client(
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
     let (mut shapes, (centre, radius), room) =
         client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
-    shapes.extend(signs::producer(centre, radius, Ink::Soft));
+    shapes.extend(symbols::producer(centre, radius, Ink::Soft));
     if let Some(waiting) = waiting {
         let stack = Stack::with_side(room, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);

@@ -1,7 +1,7 @@
 //! A sketch of a cluster before KRaft: two systems. It is grey and does not move, because ZooKeeper is not simulated.
 
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{Rule, crown};
+use partitura_draw::symbols::{Rule, crown};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use std::f64::consts::PI;
 

@@ -4,7 +4,7 @@ use super::blocks::{BlockState, LARGEST, RecordBlock};
 use super::level::DiskLevel;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
-use partitura_draw::signs::Stack;
+use partitura_draw::symbols::Stack;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::{BrokerView, PartitionView};

@@ -10,7 +10,7 @@ use crate::palette::NO_RECORD;
 use crate::process::ProcessStatus;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
-use partitura_draw::signs::{self, Rule};
+use partitura_draw::symbols::{self, Rule};
 use partitura_draw::{
     Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, words_at,
 };
@@ -91,8 +91,8 @@ fn tile(block: &RecordBlock, copy: u16, colour: Colour) -> Tile {
 
 fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     let (rect, y) = (receipts.rect, receipts.rect.y + 11.0);
-    let mut shapes = signs::card(rect, false, None);
-    shapes.extend(signs::producer(
+    let mut shapes = symbols::card(rect, false, None);
+    shapes.extend(symbols::producer(
         Point::new(rect.x + 0.42 * rect.h, rect.centre().y),
         0.26 * rect.h,
         Ink::Soft,
@@ -122,10 +122,10 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     let (places, status, id) = (machine.places, machine.status, format!("machine-{}", machine.broker.0));
     let mut shapes = match status {
-        ProcessStatus::Running => signs::card(places.frame, false, None),
-        ProcessStatus::Removed => vec![signs::empty_card(places.frame)],
-        _ if status.runs() => signs::card(places.frame, false, Some(status.ink())),
-        _ => signs::dead_card(places.frame, status.ink()),
+        ProcessStatus::Running => symbols::card(places.frame, false, None),
+        ProcessStatus::Removed => vec![symbols::empty_card(places.frame)],
+        _ if status.runs() => symbols::card(places.frame, false, Some(status.ink())),
+        _ => symbols::dead_card(places.frame, status.ink()),
     };
     shapes.extend(head(machine));
     if status != ProcessStatus::Removed {
@@ -135,7 +135,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             h: places.disk.h - bow / 2.0,
             ..places.disk
         };
-        let [side, whole] = signs::cylinder_paths(body, bow, body.y);
+        let [side, whole] = symbols::cylinder_paths(body, bow, body.y);
         let is_full = machine.level.as_ref().is_some_and(|level| level.percent >= 99);
         shapes.push(Ink::Cell.fill().path(side));
         shapes.extend(
@@ -249,7 +249,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
     let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::figure(at, size, &ARROW).closed());
     match machine.way_to_disk {
         Some(WayToDisk::WrittenBack(left)) => shapes.extend(
-            signs::ring(at, radius, left, Ink::Warn)
+            symbols::ring(at, radius, left, Ink::Warn)
                 .into_iter()
                 .chain([arrow(Ink::Soft, 0.55 * radius)]),
         ),
@@ -298,7 +298,7 @@ fn lane(lane: &CopyLane) -> Vec<Shape> {
     shapes.extend((lane.role == CopyRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
     let (has_both, x, y) = (rect.w >= 44.0, rect.centre().x, rect.bottom() + 10.0);
     if leads {
-        shapes.push(signs::crown(
+        shapes.push(symbols::crown(
             Point::new(if has_both { x - 11.0 } else { x }, y),
             rect.w.min(16.0),
             Rule::Rules,

@@ -4,7 +4,7 @@ use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
 use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
 use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
-use partitura_draw::signs::Stack;
+use partitura_draw::symbols::Stack;
 use partitura_draw::{Point, Rect};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::sim::Focus;

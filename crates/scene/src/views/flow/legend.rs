@@ -1,7 +1,7 @@
 //! The marks of the picture, each with its meaning.
 
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
-use partitura_draw::signs::{commit_mark, position_mark, striped};
+use partitura_draw::symbols::{commit_mark, position_mark, striped};
 use partitura_draw::{Colour, Ink, Point, RecordLook, Rect, Tile};
 
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {

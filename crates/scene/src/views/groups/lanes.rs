@@ -66,7 +66,7 @@ pub(crate) struct Bar {
     pub(crate) ink: u16,
     /// `None` without space.
     pub(crate) label: Option<String>,
-    /// How the ownership ended, which the sign at its right end shows.
+    /// How the ownership ended, which the symbol at its right end shows.
     pub(crate) end: SpanEnd,
     /// Number of periods.
     pub(crate) count: u32,

@@ -6,7 +6,7 @@ use super::scene::Past;
 use crate::drawing::{Click, LegendEntry, SAMPLE, Sheet};
 use crate::process::history::member_state;
 use crate::target::Target;
-use partitura_draw::signs::{self, Consumer, Mood};
+use partitura_draw::symbols::{self, Consumer, Mood};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_words::counted;
@@ -139,17 +139,17 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         MemberDoes::Paused | MemberDoes::Stalled => Mood::Hangs,
         MemberDoes::Gone => Mood::Closed,
     };
-    let sign = Consumer {
+    let symbol = Consumer {
         number: Some(number),
         symptom: symptom.map(|mark| mark.badge().ink),
         ..Consumer::new(mood)
     };
-    let mut shapes = sign.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
+    let mut shapes = symbol.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
     let notes = lane.notes.iter().chain(symptom.map(|mark| &mark.label));
     let ink = if mood == Mood::Works && symptom.is_none() {
         Ink::Soft
     } else {
-        sign.ink()
+        symbol.ink()
     };
     let line =
         |(note, place): (&String, u8)| words_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(place), 10.0, note);
@@ -198,7 +198,7 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
             let broken = PathData::figure(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
             shapes.push(Ink::Warn.stroke(2.0).path(broken));
         }
-        SpanEnd::Crashed => shapes.extend(signs::cross_sign(at, reach.min(7.0), Ink::Bad)),
+        SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(at, reach.min(7.0), Ink::Bad)),
         SpanEnd::Closed => shapes.push(Ink::Text.fill().edged(Ink::Paper, 1.0).rect(around(at, 6.0, 6.0), 0.0)),
     }
     shapes

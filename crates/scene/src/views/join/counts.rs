@@ -3,7 +3,7 @@
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::symbols::{cross_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
@@ -93,16 +93,16 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
     let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
     let (y, size) = (line.centre().y, sheet.font.min(line.h));
     let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
-    let sign = Point::new(line.right() - radius, y);
+    let symbol = Point::new(line.right() - radius, y);
     if is_part && !is_quiet {
         let rest = bars.part(line, count, total).inset(1.0_f64.min(one.w / 4.0));
         shapes.extend([
             Ink::Bad.fill().faded(0.1).rect(rest, 4.0),
             Ink::Bad.stroke(1.5).dashed().rect(rest, 4.0),
         ]);
-        shapes.extend(cross_sign(sign, radius, Ink::Bad));
+        shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
     } else if !is_quiet {
-        shapes.extend(tick_sign(sign, radius));
+        shapes.extend(tick_symbol(symbol, radius));
     }
     let ink = if is_quiet { Ink::Soft } else { Ink::Text };
     let name = words_at(one.x - 6.0, y, size, palette.text(placed.key)).strong_if(!is_quiet);
@@ -114,7 +114,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
         count.to_string()
     };
     let number = |text: String| words_at(x, y, size, text).strong_if(!is_quiet);
-    shapes.push(ink.text(number(whole).or(number(compact_down(count)), sign.x - radius - x)));
+    shapes.push(ink.text(number(whole).or(number(compact_down(count)), symbol.x - radius - x)));
     shapes
 }
 

@@ -4,31 +4,31 @@ use super::journey::Journey;
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{cross_sign, tick_sign};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, signs, words_at};
+use partitura_draw::symbols::{cross_symbol, tick_symbol};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, symbols, words_at};
 use partitura_engine::base::KeyId;
 use partitura_lesson::IntendedSymptom;
 
 /// The places within a line, from left to right.
 pub(super) struct Pieces {
     /// For a tick or a cross.
-    sign: Rect,
+    symbol: Rect,
     pub(super) record: Rect,
     pub(super) row: Rect,
 }
 
 impl Pieces {
     pub(super) fn new(line: Rect) -> Self {
-        let sign = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
-        let rest = line.w - sign - 10.0;
+        let symbol = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
+        let rest = line.w - symbol - 10.0;
         let record = Rect::new(
-            line.x + sign + 6.0,
+            line.x + symbol + 6.0,
             line.y,
             rest * if rest > 180.0 { 0.43 } else { 0.27 },
             line.h,
         );
         Self {
-            sign: around(Point::new(line.x + sign / 2.0, line.centre().y), sign, sign),
+            symbol: around(Point::new(line.x + symbol / 2.0, line.centre().y), symbol, symbol),
             record,
             row: Rect::new(record.right() + 4.0, line.y, rest - record.w, line.h),
         }
@@ -76,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let (pieces, line) = (Pieces::new(placed.rect), &placed.line);
     let (row, (knob, radius)) = (pieces.row, pieces.knob());
-    let sign = (pieces.sign.centre(), pieces.sign.w / 2.0);
+    let symbol = (pieces.symbol.centre(), pieces.symbol.w / 2.0);
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
@@ -92,16 +92,16 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
             shapes.extend([paint.record(row), Ink::Panel.fill().circle(knob, radius + 2.0)]);
             shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
-            shapes.extend(record.into_iter().flat_map(|_| tick_sign(sign.0, sign.1)));
+            shapes.extend(record.into_iter().flat_map(|_| tick_symbol(symbol.0, symbol.1)));
         }
         (LineKind::Miss | LineKind::Dropped, Some(_)) => {
             let is_miss = placed.kind == LineKind::Miss;
             if is_miss {
                 shapes.push(fault.fill().faded(0.12).record(row));
-                shapes.push(signs::empty_places([row], fault));
+                shapes.push(symbols::empty_places([row], fault));
             }
             shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
-            shapes.extend(cross_sign(sign.0, sign.1, fault));
+            shapes.extend(cross_symbol(symbol.0, symbol.1, fault));
         }
         _ => {}
     }

@@ -6,8 +6,8 @@ use super::topics::heading;
 use super::{Scene, counts, rows};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::{Consumer, Mood, card};
-use partitura_draw::{Ink, Point, Rect, signs, words_at};
+use partitura_draw::symbols::{Consumer, Mood, card};
+use partitura_draw::{Ink, Point, Rect, symbols, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::consumer::Protocol;
@@ -123,7 +123,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
 fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let (rect, font) = (task.rect, sheet.font);
     let mut shapes = match task.consumer {
-        None if !is_refused => vec![signs::empty_card(rect)],
+        None if !is_refused => vec![symbols::empty_card(rect)],
         consumer => card(rect, consumer.is_none(), None),
     };
     let name = task

@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::signs::{card, lane};
+use partitura_draw::symbols::{card, lane};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
 use partitura_words::counted;

@@ -87,7 +87,7 @@ fn shown(bytes: &[u8]) -> String {
 /// One character of a key, with its bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Glyph {
-    /// Itself, or a sign for an invisible character.
+    /// Itself, or a symbol for an invisible character.
     pub shown: String,
     /// Its UTF-8 bytes in hexadecimal.
     pub hex: Vec<String>,
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn invisible_characters_have_a_sign() {
+    fn invisible_characters_have_a_symbol() {
         let shown: Vec<String> = glyphs("a b\te\u{301}", 10).into_iter().map(|g| g.shown).collect();
         assert_eq!(shown, ["a", "␣", "b", "·", "e", "◌\u{301}"]);
         assert_eq!(glyphs("match-7", 3).len(), 3);

@@ -65,7 +65,7 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
 
 fn label(timestamp: Timestamp, sent_us: Micros) -> String {
     let off_us = timestamp.abs_diff(sent_us.cast_signed());
-    let sign = if timestamp > sent_us.cast_signed() { '+' } else { '−' };
+    let symbol = if timestamp > sent_us.cast_signed() { '+' } else { '−' };
     let units = [
         (DAY_US, "d"),
         (3_600_000_000, "h"),
@@ -74,7 +74,9 @@ fn label(timestamp: Timestamp, sent_us: Micros) -> String {
     ];
     match units.into_iter().find(|(size_us, _)| off_us >= *size_us) {
         _ if off_us > 365 * DAY_US => (1970 + millis_since_1970(timestamp) / YEAR_MS).to_string(),
-        Some((size_us, unit)) if off_us > TOLERANCE_US => format!("{sign}{} {unit}", (off_us + size_us / 2) / size_us),
+        Some((size_us, unit)) if off_us > TOLERANCE_US => {
+            format!("{symbol}{} {unit}", (off_us + size_us / 2) / size_us)
+        }
         _ => String::new(),
     }
 }

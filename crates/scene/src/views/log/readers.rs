@@ -3,7 +3,7 @@
 use super::brackets::Outcome;
 use super::strip::{ColumnContent, LogStrip};
 use crate::process::ProcessStatus;
-use partitura_draw::signs::Mood;
+use partitura_draw::symbols::Mood;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;

@@ -3,8 +3,8 @@
 use super::consumers::{Deliveries, OtherSide};
 use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::tick_sign;
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, signs, words_at};
+use partitura_draw::symbols::tick_symbol;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, words_at};
 use partitura_run::projections::other_brokers::ProcessedMessage;
 use partitura_words::counted;
 
@@ -44,7 +44,7 @@ impl Bin {
             let to = Point::new(self.rect.x - 2.0, self.mouth().y);
             shapes.push(Ink::Edge.stroke(1.5).faded(0.5).path(Course::Level(from, to).path()));
         }
-        shapes.extend(signs::bin(self.rect, Ink::Soft));
+        shapes.extend(symbols::bin(self.rect, Ink::Soft));
         let twice = done_twice(side);
         shapes.extend(
             twice
@@ -181,5 +181,5 @@ fn done_twice(side: &OtherSide) -> Option<[ProcessedMessage; 2]> {
 /// A tick at the left of a job that is done.
 fn tick_beside(rect: Rect) -> [Shape; 2] {
     let radius = (0.28 * rect.h).max(6.0);
-    tick_sign(Point::new(rect.x - radius - 4.0, rect.centre().y), radius)
+    tick_symbol(Point::new(rect.x - radius - 4.0, rect.centre().y), radius)
 }

@@ -9,7 +9,7 @@ use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::worst_first::{rank, sort_by_cached_key};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
@@ -168,7 +168,7 @@ impl<'r> Lane<'r> {
     fn draw(&self, sheet: &mut Sheet, row: &mut Row) {
         let (rect, index) = (self.rect, self.index);
         let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
-        ground.extend(signs::lane(rect, None));
+        ground.extend(symbols::lane(rect, None));
         if !sheet.is_narrow() {
             let name = words_at(
                 rect.x + 1.35 * sheet.font,
@@ -216,7 +216,7 @@ impl<'r> Lane<'r> {
 
     /// A pin between the records that are processed and those that wait.
     fn marker_shapes(&self) -> [Shape; 2] {
-        signs::position_mark(self.marker().x, (self.rect.y, self.marker().y), true)
+        symbols::position_mark(self.marker().x, (self.rect.y, self.marker().y), true)
     }
 
     /// An arrow from where the marker has been, if the group reads records again.

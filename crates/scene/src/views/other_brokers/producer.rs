@@ -2,8 +2,8 @@
 
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::card;
-use partitura_draw::{Course, Ink, Rect, Shape, signs};
+use partitura_draw::symbols::card;
+use partitura_draw::{Course, Ink, Rect, Shape, symbols};
 use partitura_engine::base::Micros;
 use partitura_words::counted;
 
@@ -14,7 +14,7 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let mut shapes = card(rect, false, None);
     // It flies into the picture.
     let radius = (0.3 * rect.w).copysign(sheet.size.0 / 2.0 - rect.x);
-    shapes.extend(signs::producer(rect.centre(), radius, Ink::Soft));
+    shapes.extend(symbols::producer(rect.centre(), radius, Ink::Soft));
     sheet.layer(id, shapes);
     let words = format!(
         "The producer sends {} a second.",

@@ -7,8 +7,8 @@ use super::worker::{Worker, share_passed};
 use super::{producer, stack};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::{card, cylinder, ring, tick_sign};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, signs, words_at};
+use partitura_draw::symbols::{card, cylinder, ring, tick_symbol};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, symbols, words_at};
 use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
 use partitura_words::{counted, seconds_down};
@@ -170,7 +170,7 @@ impl Cluster {
         };
         match (serves, has_died && !is_down) {
             (true, _) => shapes.extend(card(rect, false, Some(Ink::Ok))),
-            (false, true) => shapes.push(signs::empty_card(rect)),
+            (false, true) => shapes.push(symbols::empty_card(rect)),
             (false, false) => shapes.extend(card(rect, is_down, None)),
         }
         let (size, name) = (
@@ -199,7 +199,7 @@ impl Cluster {
                     seconds_down(until_us.saturating_sub(now))
                 ));
             }
-            None => shapes.extend(signs::machines(
+            None => shapes.extend(symbols::machines(
                 centre,
                 size,
                 2,
@@ -312,5 +312,5 @@ impl Cluster {
 
 /// The tick of an acknowledged job, if its tile is wide enough.
 fn tick_on(slot: Rect) -> Option<[Shape; 2]> {
-    (slot.w >= 6.0).then(|| tick_sign(slot.centre(), (0.46 * slot.w + 0.8).min(0.3 * slot.h)))
+    (slot.w >= 6.0).then(|| tick_symbol(slot.centre(), (0.46 * slot.w + 0.8).min(0.3 * slot.h)))
 }

@@ -6,7 +6,7 @@ use super::row::{Job, MIN_PILE, Row, TileRole, pile_ground};
 use super::worker::Worker;
 use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::ring;
+use partitura_draw::symbols::ring;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{KeyId, Micros};

@@ -3,7 +3,7 @@
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{Stack, cross_sign};
+use partitura_draw::symbols::{Stack, cross_symbol};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_engine::base::Micros;
 use partitura_words::counted;
@@ -54,7 +54,7 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, r
     let (rect, count) = (rect.inset(-3.0), side.model.figures().dropped);
     let mut shapes = pile_ground(rect, Ink::Bad).to_vec();
     let radius = (0.32 * row.unit).max(7.0);
-    shapes.extend(cross_sign(
+    shapes.extend(cross_symbol(
         Point::new(rect.x - 0.6 * radius, rect.centre().y),
         radius,
         Ink::Bad,

@@ -1,7 +1,7 @@
-//! A consumer of any broker: a card with its sign and the job in work. The ring shows how far that work is.
+//! A consumer of any broker: a card with its symbol and the job in work. The ring shows how far that work is.
 
 use super::row::Row;
-use partitura_draw::signs::{Consumer, Mood, card};
+use partitura_draw::symbols::{Consumer, Mood, card};
 use partitura_draw::{Point, Rect, Shape, around};
 use partitura_engine::base::Micros;
 

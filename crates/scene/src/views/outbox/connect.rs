@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::{card, plug};
+use partitura_draw::symbols::{card, plug};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         .middle();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
     shapes.extend(passages(sheet, model, layout));
-    shapes.push(sign(rect, font, is_down));
+    shapes.push(symbol(rect, font, is_down));
 
     let stored = sheet.ease(PART, "stored", position(model, layout, model.stored));
     let size = (0.6 * layout.pitch).min(1.2 * font);
@@ -55,7 +55,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 }
 
 /// A plug below the name. The left half of the card is for the label of the flag.
-fn sign(card: Rect, font: f64, is_down: bool) -> Shape {
+fn symbol(card: Rect, font: f64, is_down: bool) -> Shape {
     let size = (0.17 * card.w).min(1.4 * font);
     let y = (card.y + 3.1 * font).min(card.bottom() - 0.6 * size - 2.0);
     let ink = if is_down { Ink::Bad } else { Ink::Text };

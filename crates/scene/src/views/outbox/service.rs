@@ -4,8 +4,8 @@ use super::layout::Layout;
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::{card, cross_sign};
-use partitura_draw::{Ink, PathData, Point, Shape, between, signs, words_at};
+use partitura_draw::symbols::{card, cross_symbol};
+use partitura_draw::{Ink, PathData, Point, Shape, between, symbols, words_at};
 use partitura_engine::base::{ServiceWrites, System};
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -25,7 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shapes.extend(way(corners, is_live, is_cut, 0.45 * sheet.font));
         let (at, radius) = (between(corners[0], corners[1], 0.55), 0.85 * sheet.font);
         if is_cut {
-            shapes.extend(cross_sign(at, 1.2 * radius, Ink::Bad));
+            shapes.extend(cross_symbol(at, 1.2 * radius, Ink::Bad));
         } else if ways.len() > 1 {
             shapes.push(Ink::Panel.fill().edged(Ink::Soft, 1.5).circle(at, radius));
             shapes.push(Ink::Text.text(words_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
@@ -40,7 +40,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let name = words_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
         .strong()
         .middle();
-    shapes.extend(signs::machines(
+    shapes.extend(symbols::machines(
         Point::new(name.bounds().x - 0.65 * size, at.y),
         size,
         2,

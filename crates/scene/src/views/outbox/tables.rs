@@ -6,8 +6,8 @@ use super::model::Model;
 use super::topic::hole;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::cylinder;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, signs, words, words_at};
+use partitura_draw::symbols::cylinder;
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words, words_at};
 use partitura_engine::base::System;
 use partitura_words::counted;
 
@@ -107,7 +107,7 @@ fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
     let size = (0.65 * layout.strip).min(0.58 * height);
     let foot = Point::new(frame.x + layout.strip / 2.0, both.centre().y + size / 2.0);
     let mut shapes = vec![Ink::Panel.fill().edged(Ink::Text, 1.5).rect(frame, 6.0)];
-    shapes.extend(signs::padlock(foot, size, Ink::Text));
+    shapes.extend(symbols::padlock(foot, size, Ink::Text));
     shapes
 }
 

@@ -4,8 +4,8 @@ use super::layout::Layout;
 use super::line::{Gap, Line, Place};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{Consumer, Mood, card, cross_sign, lane};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
+use partitura_draw::symbols::{Consumer, Mood, card, cross_symbol, lane};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
 use partitura_words::counted;
@@ -21,8 +21,8 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             Rect::new(x - 0.7 * height, y, 1.4 * height, height),
         )
     };
-    let (mut shapes, (title, sign)) = (lane(layout.topic, None), head(layout.topic, name));
-    shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(sign))]);
+    let (mut shapes, (title, symbol)) = (lane(layout.topic, None), head(layout.topic, name));
+    shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(symbol))]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
     let words = match twice {
         0 => format!("The topic {name} has the events."),
@@ -34,13 +34,13 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             .own_apps()
             .any(|(number, _)| group.is_there(NodeId::Consumer(number)));
         shapes.extend(card(*rect, is_down, None));
-        let ((title, sign), mood) = (
+        let ((title, symbol), mood) = (
             head(*rect, group.group().name()),
             if is_down { Mood::Crashed } else { Mood::Works },
         );
         shapes.extend(
             Consumer::new(mood)
-                .shapes(sign.centre(), 0.55 * sign.h)
+                .shapes(symbol.centre(), 0.55 * symbol.h)
                 .into_iter()
                 .chain([title]),
         );
@@ -54,7 +54,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("readers", shapes);
 }
 
-/// The sign for events.
+/// The symbol for events.
 fn envelope(rect: Rect) -> PathData {
     let fold = (rect.centre().x, rect.y + 0.6 * rect.h);
     let mut path = PathData::lines(&[(rect.x, rect.y + 1.0), fold, (rect.right(), rect.y + 1.0)]);
@@ -81,7 +81,7 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, place, is_repeat));
         match line.gap {
             Some(Gap::NoEvent) => shapes.extend(hole(cells[0])),
-            Some(Gap::Waits) => shapes.push(signs::empty_places([cells[0]], Ink::Warn)),
+            Some(Gap::Waits) => shapes.push(symbols::empty_places([cells[0]], Ink::Warn)),
             Some(Gap::NoRow) | None => {}
         }
         if line.has_hole() {
@@ -125,7 +125,7 @@ fn effects(
     if times == 0 {
         let is_never = line.gap == Some(Gap::NoEvent);
         return is_never
-            .then(|| signs::empty_places([cells[0]], Ink::Bad))
+            .then(|| symbols::empty_places([cells[0]], Ink::Bad))
             .into_iter()
             .collect();
     }
@@ -148,8 +148,8 @@ fn effects(
 
 /// The place of a tile that is missing.
 pub(super) fn hole(cell: Rect) -> Vec<Shape> {
-    let mut shapes = vec![Ink::Paper.fill().record(cell), signs::empty_places([cell], Ink::Bad)];
-    shapes.extend(cross_sign(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
+    let mut shapes = vec![Ink::Paper.fill().record(cell), symbols::empty_places([cell], Ink::Bad)];
+    shapes.extend(cross_symbol(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
     shapes
 }
 

@@ -3,8 +3,8 @@
 
 mod captions;
 mod mirrored;
-mod signs;
 mod stretched;
+mod symbols;
 #[cfg(test)]
 mod tests;
 

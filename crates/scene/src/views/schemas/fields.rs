@@ -1,7 +1,7 @@
 //! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
 
 use crate::drawing::Sheet;
-use partitura_draw::signs::cross_sign;
+use partitura_draw::symbols::cross_symbol;
 use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, words_at};
 use partitura_engine::wire::{Schema, SchemaField};
 use partitura_run::projections::traffic::RecordId;
@@ -90,7 +90,7 @@ impl Slots {
     pub(super) fn sockets(&self, reader: Schema, edge: f64, writer: Option<Schema>) -> Vec<Shape> {
         let (top, paint) = (Point::new(edge, self.top), Ink::Text.fill());
         let back = Rect::new(edge + 1.25 * self.peg, self.top, 0.35 * self.peg, self.height);
-        let (mut shapes, mut signs) = (vec![paint.rect(back, 0.0)], Vec::new());
+        let (mut shapes, mut symbols) = (vec![paint.rect(back, 0.0)], Vec::new());
         for field in reader.fields() {
             let peg = self.peg_of(*field);
             let y = self.top + peg.below;
@@ -102,14 +102,14 @@ impl Slots {
             let inside = if field.has_default { Ink::Ok } else { Ink::Paper };
             shapes.push(inside.fill().edged(Ink::Paper, (0.1 * self.peg).max(1.5)).path(socket));
             if is_misfit {
-                signs.extend(cross_sign(
+                symbols.extend(cross_symbol(
                     Point::new(edge + self.depth(), y),
                     (0.4 * self.peg).max(6.0),
                     Ink::Bad,
                 ));
             }
         }
-        shapes.extend(signs);
+        shapes.extend(symbols);
         shapes
     }
 

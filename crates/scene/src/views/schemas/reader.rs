@@ -9,7 +9,7 @@ use super::writer::origin;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::signs::{Consumer, Mood, card, lane, tick_sign};
+use partitura_draw::symbols::{Consumer, Mood, card, lane, tick_symbol};
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_run::symptom::Severity;
 use partitura_words::{counted, grouped};
@@ -65,7 +65,7 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     shapes.extend(slots.names(reader.schema, (x, rect.right() - x), font, writer));
     shapes.extend(cache(layout.cache(rect), reader.cache, reader.halt.is_some(), font));
     if !reader.read.is_empty() {
-        shapes.extend(tick_sign(Point::new(rect.right() - 1.2 * font, y + 1.0), 0.75 * font));
+        shapes.extend(tick_symbol(Point::new(rect.right() - 1.2 * font, y + 1.0), 0.75 * font));
     }
     if reader.halt == Some(Halt::Waits) {
         let x = rect.x - layout.gate.w - 3.0;

@@ -7,7 +7,7 @@ use super::layout::Layout;
 use super::model::{Halt, Model};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::{card, cross_sign, tick_sign};
+use partitura_draw::symbols::{card, cross_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::wire::Schema;
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let height = rect.bottom() - top - 1.6 * font;
     let zone = |from: f64, to: f64| Rect::new(rect.x + from * rect.w, top, (to - from) * rect.w, height);
     if is_down {
-        shapes.extend(cross_sign(zone(0.0, 0.55).centre(), 0.36 * height, Ink::Bad));
+        shapes.extend(cross_symbol(zone(0.0, 0.55).centre(), 0.36 * height, Ink::Bad));
     } else {
         shapes.extend(trial(model, zone(0.04, 0.5), font));
         let place = around(zone(0.55, 0.55).centre(), layout.gate.w, height + font);
@@ -83,9 +83,9 @@ fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
     let mut shapes = gate(sheet, 0, place, is_refused.then_some(Halt::Misfit));
     let radius = 1.5 * place.w;
     if is_refused {
-        shapes.extend(cross_sign(place.centre(), radius, Ink::Bad));
+        shapes.extend(cross_symbol(place.centre(), radius, Ink::Bad));
     } else if model.versions.contains(&model.writer.schema) {
-        shapes.extend(tick_sign(place.centre(), radius));
+        shapes.extend(tick_symbol(place.centre(), radius));
     }
     shapes
 }
@@ -142,7 +142,7 @@ fn line(sheet: &Sheet, corners: [Point; 3], halt: Option<Halt>, sent: Option<(Mi
         let slots = Slots::new(&[schema], around(at, 2.0 * sheet.font, 3.4 * sheet.font));
         shapes.push(slots.piece(schema, at.x, Ink::Soft));
     } else if let Some(halt) = halt {
-        shapes.extend(cross_sign(corners[1], 0.8 * sheet.font, halt.ink()));
+        shapes.extend(cross_symbol(corners[1], 0.8 * sheet.font, halt.ink()));
     }
     shapes
 }

@@ -7,8 +7,8 @@ use super::model::{Halt, Model};
 use super::registry::cache;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use partitura_draw::signs::card;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
+use partitura_draw::symbols::card;
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
 use partitura_engine::base::System;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -17,8 +17,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shapes = card(rect, is_down, None);
     let name = words_at(left, rect.y + 0.55 * layout.title, font + 1.0, "Service").strong();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
-    let sign = Point::new(rect.right() - layout.padding - 0.7 * font, rect.y + 0.55 * layout.title);
-    shapes.extend(signs::producer(sign, 0.62 * font, Ink::Soft));
+    let symbol = Point::new(rect.right() - layout.padding - 0.7 * font, rect.y + 0.55 * layout.title);
+    shapes.extend(symbols::producer(symbol, 0.62 * font, Ink::Soft));
     shapes.push(slots.piece(writer.schema, edge(layout), Ink::Edge));
     shapes.extend(slots.names(writer.schema, (left, edge(layout) - slots.body - left), font, None));
     let known: Vec<_> = writer.id.map(|id| (id, writer.schema)).into_iter().collect();

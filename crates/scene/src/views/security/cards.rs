@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::signs::{self, Badge, Consumer, Mood, SessionState, Stack, card, lane};
+use partitura_draw::symbols::{self, Badge, Consumer, Mood, SessionState, Stack, card, lane};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -114,7 +114,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
     shapes.push(name);
     let (topic, kinds, names) = match &application.work {
         &Work::Writes(topic) => {
-            shapes.extend(signs::producer(centre, font * 0.65, Ink::Soft));
+            shapes.extend(symbols::producer(centre, font * 0.65, Ink::Soft));
             // A record that is on its way for a moment is not stuck.
             let stuck = application.nodes.iter().filter(|_| !application.is_at_work);
             let waiting = stuck
@@ -281,7 +281,7 @@ fn other_resource(
             (false, true) => SessionState::Over,
             (false, false) => return shapes,
         };
-        shapes.extend(signs::session(room.centre(), radius, left, state, Some(&countdown)));
+        shapes.extend(symbols::session(room.centre(), radius, left, state, Some(&countdown)));
     }
     shapes
 }

@@ -1,6 +1,6 @@
-//! The three checks, and their signs: a padlock, a key and a list.
+//! The three checks, and their symbols: a padlock, a key and a list.
 
-use partitura_draw::{Ink, PathData, Point, Shape, around, signs};
+use partitura_draw::{Ink, PathData, Point, Shape, around, symbols};
 
 /// A check of a broker, in the order in which a client meets them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,14 +16,14 @@ impl Gate {
         [["TLS", "TLS"], ["SASL", "SASL"], ["ACL", "ACL"]][self as usize]
     }
 
-    /// Its sign, in a square of that size.
-    pub(super) fn sign(self, centre: Point, size: f64, ink: Ink) -> Vec<Shape> {
+    /// Its symbol, in a square of that size.
+    pub(super) fn symbol(self, centre: Point, size: f64, ink: Ink) -> Vec<Shape> {
         let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
         let point = |x: f64, y: f64| Point::new(centre.x + x * size, centre.y + y * size);
         let pen = ink.stroke((size * 0.1).max(1.3));
         match self {
-            Self::Tls => signs::padlock(point(0.0, 0.47), 0.92 * size, ink).to_vec(),
-            Self::Password => signs::door_key(point(-0.28, 0.0), 0.19 * size, pen).to_vec(),
+            Self::Tls => symbols::padlock(point(0.0, 0.47), 0.92 * size, ink).to_vec(),
+            Self::Password => symbols::door_key(point(-0.28, 0.0), 0.19 * size, pen).to_vec(),
             Self::Acl => {
                 let mut lines = PathData::default();
                 for y in [-0.22, 0.0, 0.22] {

@@ -14,8 +14,8 @@ pub(super) struct Places<'a> {
     /// Each once, by an ACL that names it.
     pub(super) resources: Vec<(&'a Acl, Rect)>,
     pub(super) walls: Vec<(Gate, Rect)>,
-    /// The size of the sign on top of a wall.
-    pub(super) sign: f64,
+    /// The size of the symbol on top of a wall.
+    pub(super) symbol: f64,
     /// The edge of a record.
     pub(super) tile: f64,
     /// The font size of names.
@@ -68,8 +68,8 @@ impl<'a> Places<'a> {
     pub(super) fn new(sheet: &mut Sheet, applications: &'a [Application]) -> Self {
         let (width, height) = sheet.size;
         let margin = if sheet.is_narrow() { 6.0 } else { 16.0 };
-        let sign = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
-        let (top, head) = (sign + sheet.font + 10.0, sheet.font + 12.0);
+        let symbol = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
+        let (top, head) = (symbol + sheet.font + 10.0, sheet.font + 12.0);
         // A card needs more room than one right.
         let units = |application: &Application| (application.permissions.len() as f64).max(1.8);
         let (all, heads) = (
@@ -159,7 +159,7 @@ impl<'a> Places<'a> {
             rows,
             resources,
             walls,
-            sign,
+            symbol,
             tile: (width * 0.04).min(pitch * 0.36).clamp(13.0, 28.0),
             font,
         }

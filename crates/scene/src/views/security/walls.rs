@@ -5,7 +5,7 @@ use super::model::Application;
 use super::places::{Places, Road};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::{Badge, cross_sign, no_entry_sign, tick_sign};
+use partitura_draw::symbols::{Badge, cross_symbol, no_entry_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_run::why::PermissionStatus;
 use partitura_words::capitalised;
@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                 .middle()
         };
         let [long, short] = gate.names().map(name);
-        shapes.extend(gate.sign(Point::new(x, 3.0 + places.sign / 2.0), places.sign, Ink::Text));
+        shapes.extend(gate.symbol(Point::new(x, 3.0 + places.symbol / 2.0), places.symbol, Ink::Text));
         shapes.push(Ink::Text.text(long.or(short, sheet.size.0 * 0.155)));
         sheet.layer(format!("wall-{}", gate as u8), shapes);
     }
@@ -76,12 +76,12 @@ fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
     let leaves = [rect.y, rect.bottom() - leaf].map(|y| paint.rect(Rect::new(rect.x, y, rect.w, leaf), 1.0));
     let mut shapes = Vec::from(leaves);
     if refuses {
-        shapes.extend(cross_sign(rect.centre(), rect.h * 0.36, Ink::Bad));
+        shapes.extend(cross_symbol(rect.centre(), rect.h * 0.36, Ink::Bad));
     }
     shapes
 }
 
-/// A right that is held has a tick. A missing one leaves a gap, and a Deny has its own sign.
+/// A right that is held has a tick. A missing one leaves a gap, and a Deny has its own symbol.
 fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
     let (rect, radius) = (road.ticket, font * 0.55);
     let centre = Point::new(rect.x + font * 0.9, road.door.y);
@@ -93,9 +93,9 @@ fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) ->
     let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!right.is_held);
     let mut shapes = vec![frame.rect(rect, 6.0)];
     match (right.is_held, &right.deny) {
-        (true, _) => shapes.extend(tick_sign(centre, radius)),
-        (_, Some(_)) => shapes.extend(no_entry_sign(centre, radius)),
-        _ => shapes.extend(cross_sign(centre, radius, ink)),
+        (true, _) => shapes.extend(tick_symbol(centre, radius)),
+        (_, Some(_)) => shapes.extend(no_entry_symbol(centre, radius)),
+        _ => shapes.extend(cross_symbol(centre, radius, ink)),
     }
     let label = words_at(rect.x + font * 1.7, road.door.y, font, right.acl.operation.name()).strong();
     let letters = if right.is_held { Ink::Text } else { ink };

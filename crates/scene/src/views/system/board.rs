@@ -5,7 +5,7 @@ use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
 use partitura_board::{Board, Connection, PartId, PartKind};
-use partitura_draw::{Ink, Rect, signs};
+use partitura_draw::{Ink, Rect, symbols};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
@@ -106,24 +106,26 @@ pub(super) fn note_places(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) 
     }
 }
 
-/// The outline of a part, with the sign of its kind.
+/// The outline of a part, with the symbol of its kind.
 pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     let (rect, body) = (card.ports.rect, card.body);
-    card.shapes.push(signs::empty_card(rect));
+    card.shapes.push(symbols::empty_card(rect));
     let side = body.w.min(body.h).min(72.0);
-    let sign = Rect::new(
+    let symbol = Rect::new(
         body.centre().x - 0.4 * side,
         body.centre().y - 0.45 * side,
         0.8 * side,
         0.9 * side,
     );
     match id.kind {
-        PartKind::Database => card.shapes.extend(signs::cylinder(sign, false).0),
-        PartKind::Producers => card.shapes.extend(signs::producers(body, 1)),
-        PartKind::Service => card.shapes.extend(signs::machines(sign.centre(), sign.w, 2, Ink::Soft)),
+        PartKind::Database => card.shapes.extend(symbols::cylinder(symbol, false).0),
+        PartKind::Producers => card.shapes.extend(symbols::producers(body, 1)),
+        PartKind::Service => card
+            .shapes
+            .extend(symbols::machines(symbol.centre(), symbol.w, 2, Ink::Soft)),
         _ => card
             .shapes
-            .extend(signs::Consumer::new(signs::Mood::Spare).shapes(sign.centre(), 0.3 * side)),
+            .extend(symbols::Consumer::new(symbols::Mood::Spare).shapes(symbol.centre(), 0.3 * side)),
     }
     let heading = Heading {
         facts: vec![id.kind_words().to_owned()],

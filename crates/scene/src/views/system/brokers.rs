@@ -4,7 +4,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::{SystemPart, Target};
-use partitura_draw::{Ink, Rect, signs, words_at};
+use partitura_draw::{Ink, Rect, symbols, words_at};
 use partitura_lesson::ViewId;
 use partitura_words::counted;
 
@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         };
         let symptom = symptoms.of_broker(broker.id).map(|symptom| symptom.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
-        shapes.extend(signs::card(rect, has_crashed, symptom.map(severity_ink)));
+        shapes.extend(symbols::card(rect, has_crashed, symptom.map(severity_ink)));
         let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
@@ -78,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if button_w > 0.0 {
         let x = left + view.brokers.len() as f64 * pitch + 3.0;
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
-        shapes.extend(signs::card(rect, false, None));
+        shapes.extend(symbols::card(rect, false, None));
         shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
         let words = "Add a broker, or restart all brokers.".to_owned();
         sheet.part(

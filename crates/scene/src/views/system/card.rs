@@ -3,8 +3,8 @@
 use super::graph::Node;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::{SymptomMark, severity_ink};
-use partitura_draw::signs::Pile;
-use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_draw::symbols::Pile;
+use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, symbols, words_at};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
@@ -159,7 +159,7 @@ impl<'c, 'w> Card<'c, 'w> {
     /// Draws the box behind all that is there, and the heading.
     pub(super) fn frame(&mut self, heading: Heading) {
         let symptom = heading.mark.as_ref().map(|mark| mark.severity);
-        let frame = signs::card(self.ports.rect, heading.is_down, symptom.map(severity_ink));
+        let frame = symbols::card(self.ports.rect, heading.is_down, symptom.map(severity_ink));
         self.shapes.splice(0..0, frame);
         self.head(self.ports.rect.y, heading);
     }
@@ -182,7 +182,7 @@ impl<'c, 'w> Card<'c, 'w> {
             let note = |text: String| words_at(body.x, y + 1.3 * font, font - 1.0, text);
             self.shapes.push(match &heading.mark {
                 Some(mark) => {
-                    let text = format!("{} {}", mark.severity.sign(), mark.label);
+                    let text = format!("{} {}", mark.severity.symbol(), mark.label);
                     severity_ink(mark.severity).text(note(text).strong().fit(body.w))
                 }
                 None => Ink::Soft.text(note(heading.note.clone()).fit(body.w)),

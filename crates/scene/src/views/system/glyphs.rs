@@ -1,10 +1,10 @@
-//! The signs of the parts that hold no records.
+//! The symbols of the parts that hold no records.
 
-use partitura_draw::signs::{machines, plug};
+use partitura_draw::symbols::{machines, plug};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
 use partitura_engine::base::System;
 
-/// The sign of a system, in the middle of the room.
+/// The symbol of a system, in the middle of the room.
 pub(super) fn system(system: System, room: Rect) -> Vec<Shape> {
     let (centre, size) = (room.centre(), (0.42 * room.w.min(room.h)).min(34.0));
     let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);

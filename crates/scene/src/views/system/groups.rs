@@ -9,7 +9,7 @@ use crate::process::ProcessStatus;
 use crate::real_clients::{SHORT_NAME, client_name, member_names};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use partitura_draw::signs::{cross_sign, striped};
+use partitura_draw::symbols::{cross_symbol, striped};
 use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::{Operation, StreamRefusal};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -308,7 +308,7 @@ fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
             0.38 * pitch,
         );
         match look.severity {
-            Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity_ink(severity))),
+            Some(severity) => card.shapes.extend(cross_symbol(centre, radius, severity_ink(severity))),
             None if look.status.runs() && look.has_partitions => {
                 card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius));
             }

@@ -2,8 +2,8 @@
 
 use super::card::{Card, Row, RowOf};
 use crate::symptom_marks::severity_ink;
-use partitura_draw::signs::{Pile, striped};
-use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
+use partitura_draw::symbols::{Pile, striped};
+use partitura_draw::{Colour, Ink, Point, Rect, around, symbols};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::projections::traffic::RecordId;
@@ -70,7 +70,7 @@ impl Card<'_, '_> {
 
     fn lane(&mut self, lane: &Lane, rect: Rect, half: f64) {
         let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
-        self.shapes.extend(signs::lane(rect, lane.symptom.map(severity_ink)));
+        self.shapes.extend(symbols::lane(rect, lane.symptom.map(severity_ink)));
         let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
         let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();
         let left = if has_label {

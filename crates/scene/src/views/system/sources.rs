@@ -6,8 +6,8 @@ use crate::rates::rate_words;
 use crate::real_clients::{and_more, client_name};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
-use partitura_draw::signs::striped;
-use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
+use partitura_draw::symbols::striped;
+use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
@@ -60,7 +60,7 @@ pub(super) fn draw(card: &mut Card) {
     if shows_size || writes.too_large > 0 {
         record_and_gate(card, room);
     } else {
-        card.shapes.extend(signs::producers(room, producers as _));
+        card.shapes.extend(symbols::producers(room, producers as _));
     }
     let size = bytes_down(setup.workload.value_bytes.into());
     let note = match if real.is_some() {
@@ -113,10 +113,10 @@ fn record_and_gate(card: &mut Card, room: Rect) {
     if free >= 16.0 {
         let radius = (0.4 * free).min(0.3 * room.h).min(20.0);
         card.shapes
-            .extend(signs::producer(Point::new(room.x + free / 2.0, y), radius, Ink::Soft));
+            .extend(symbols::producer(Point::new(room.x + free / 2.0, y), radius, Ink::Soft));
     }
     if is_refused {
-        card.shapes.extend(signs::cross_sign(
+        card.shapes.extend(symbols::cross_symbol(
             Point::new(x - 4.0, y),
             (0.12 * side).clamp(7.0, 14.0),
             Ink::Bad,

@@ -1,7 +1,7 @@
 //! The state store of an application that counts: a column for each key, as high as its count.
 
 use super::card::Card;
-use partitura_draw::{Ink, PathData, Point, Rect, signs};
+use partitura_draw::{Ink, PathData, Point, Rect, symbols};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_words::grouped;
@@ -77,7 +77,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
             card.shapes
                 .extend([Ink::Bad.fill().rect(extra, 3.0), Ink::Text.stroke(1.5).path(line)]);
             card.shapes
-                .extend(signs::cross_sign(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
+                .extend(symbols::cross_symbol(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
         }
         let name = card.sheet.shown.palette.text(subject);
         if has_names {

@@ -9,7 +9,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
-use partitura_draw::{Ink, Rect, signs, words_at};
+use partitura_draw::{Ink, Rect, symbols, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
@@ -144,7 +144,7 @@ pub(super) fn draw_sink(card: &mut Card) {
 
 /// A cylinder with its newest rows on top.
 fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
-    let (shapes, side) = signs::cylinder(card.ports.rect, heading.is_down);
+    let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
     card.shapes.extend(shapes);
     // The heading stands below the lid.
     let head = card.body.y - card.ports.rect.y;
@@ -193,7 +193,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
             .end();
         let mut shapes = match is_up {
             true => vec![ink.fill().faded(0.07).rect(frame, 14.0)],
-            false => signs::dead_card(frame, ink),
+            false => symbols::dead_card(frame, ink),
         };
         shapes.push(ink.text(name));
         sheet.layer(region.name(), shapes);

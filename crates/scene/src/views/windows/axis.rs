@@ -63,8 +63,8 @@ impl Axis {
             clock_ms
         };
         let text = write(time.unsigned_abs());
-        let sign = if time < 0 { "−" } else { "" };
-        format!("{sign}{}", text.strip_prefix('0').unwrap_or(&text))
+        let symbol = if time < 0 { "−" } else { "" };
+        format!("{symbol}{}", text.strip_prefix('0').unwrap_or(&text))
     }
 
     /// Its lines reach down to `floor`.

@@ -6,7 +6,7 @@ use super::model::{Arrival, Window};
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::symbols::{cross_symbol, tick_symbol};
 use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, between, draw_tiles, point_along};
 use partitura_lesson::IntendedSymptom;
 use partitura_run::RecordName;
@@ -108,7 +108,7 @@ impl Delivery<'_> {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
                 shapes.push(ink.stroke(3.0).path(trail(&way, progress)));
                 if progress == 1.0 {
-                    shapes.extend(tick_sign(self.mouth(record), 0.45 * side));
+                    shapes.extend(tick_symbol(self.mouth(record), 0.45 * side));
                 }
                 let tile = sheet.tile(
                     record.id,
@@ -165,7 +165,7 @@ impl Delivery<'_> {
                 // With a trail, the cross is where the record has hit the lid.
                 let above = Point::new(x, (place.y - 1.25 * side).max(rect.y));
                 let centre = if has_trail { self.mouth(record) } else { above };
-                shapes.extend(cross_sign(centre, 0.45 * side, fault));
+                shapes.extend(cross_symbol(centre, 0.45 * side, fault));
             }
             // It can be in the bucket as well, if it was processed twice.
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));

@@ -5,7 +5,7 @@ use super::bucket::Bucket;
 use super::model::{Row, Window};
 use super::records::Delivery;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 use partitura_words::{counted, grouped, time_exact};
 
 /// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
@@ -78,7 +78,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     let size = (0.3 * height).clamp(15.0, 38.0);
     let foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
     if shut > 0.9 {
-        shapes.extend(signs::padlock(foot, size, Ink::Text));
+        shapes.extend(symbols::padlock(foot, size, Ink::Text));
     }
     if has_begun {
         let count = grouped(window.count.saturating_sub(delivery.on_their_way(sheet)));
@@ -130,7 +130,7 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
     if axis.has(window.closes_at) {
         let size = levels.bar + 3.0;
         let ink = if window.is_closed { Ink::Text } else { Ink::Edge };
-        shapes.extend(signs::padlock(
+        shapes.extend(symbols::padlock(
             Point::new(closes + 0.4 * size + 3.0, y + levels.bar),
             size,
             ink,

@@ -52,7 +52,8 @@ impl RollingFacts {
         self.brokers.get(place).copied().unwrap_or(Rolled::Waiting)
     }
 
-    /// The state whose sign shows the version of a broker. It may have been restarted with another one since its turn.
+    /// The state whose symbol shows the version of a broker. It may have been restarted with another one since its
+    /// turn.
     pub(super) fn version_of(&self, broker: BrokerId) -> Rolled {
         match (self.of(broker), self.are_new.get(usize::from(broker.0).wrapping_sub(1))) {
             (Rolled::Waiting | Rolled::Started, Some(true)) => Rolled::Started,

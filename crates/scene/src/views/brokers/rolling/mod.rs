@@ -2,20 +2,20 @@
 //! version, and each copy that is not in sync shows how much it lacks.
 
 mod facts;
-mod signs;
+mod symbols;
 
 pub(super) use facts::RollingFacts;
-pub(super) use signs::new_ink;
+pub(super) use symbols::new_ink;
 
 use super::Cluster;
 use super::grid::Grid;
 use crate::drawing::Sheet;
-use partitura_draw::signs::tick_sign;
+use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::Rolled;
-use signs::Barrier;
+use symbols::Barrier;
 
 /// What the parts are made from.
 struct Track<'a> {
@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
     shapes.extend(labels.into_iter().map(Shape::Text));
     for (place, at) in operators.iter().enumerate() {
         let x = sheet.ease(("operator", place), "x", at.x);
-        shapes.extend(signs::operator(Point::new(x, at.y), track.radius));
+        shapes.extend(symbols::operator(Point::new(x, at.y), track.radius));
     }
     sheet.layer("rolling", shapes);
     taken.into_iter().for_each(|rect| sheet.keep_clear(rect));
@@ -109,7 +109,7 @@ impl Track<'_> {
 
     fn version(&self, broker: BrokerId, centre: Point, radius: f64) -> Vec<Shape> {
         let times = (self.view.now_us, self.facts.down_us);
-        signs::version(centre, radius, self.facts.version_of(broker), times)
+        symbols::version(centre, radius, self.facts.version_of(broker), times)
     }
 
     fn has_version_in_head(&self, column: Rect) -> bool {
@@ -129,7 +129,7 @@ impl Track<'_> {
         } else if self.facts.is_upgrade && !self.has_version_in_head(column) {
             self.version(broker, centre, radius)
         } else if self.facts.of(broker) == Rolled::Started && self.is_in_sync(broker) {
-            tick_sign(centre, radius * 0.6).to_vec()
+            tick_symbol(centre, radius * 0.6).to_vec()
         } else {
             vec![Ink::Paper.fill().edged(Ink::Edge, 2.0).circle(centre, radius * 0.35)]
         }
@@ -146,8 +146,8 @@ impl Track<'_> {
         let mut shapes = Vec::new();
         if self.facts.is_upgrade && state == Rolled::Started {
             let head = Rect::new(column.x, column.y, column.w, header);
-            shapes.push(signs::new_ink().fill().faded(0.16).rect(head, 10.0));
-            shapes.push(signs::new_ink().stroke(2.0).rect(column, 10.0));
+            shapes.push(symbols::new_ink().fill().faded(0.16).rect(head, 10.0));
+            shapes.push(symbols::new_ink().stroke(2.0).rect(column, 10.0));
         }
         if self.has_version_in_head(column) {
             let radius = header * 0.38;
@@ -175,7 +175,7 @@ impl Track<'_> {
             .waits_after(self.view)
             .filter(|_| column.w >= 8.0 * self.radius);
         if let (Some(_), [at]) = (waits_after, operators) {
-            shapes.extend(signs::hourglass(
+            shapes.extend(symbols::hourglass(
                 Point::new(at.x - 2.0 * self.radius, at.y),
                 self.radius,
             ));

@@ -2,7 +2,7 @@
 
 use super::FlowScene;
 use crate::symptom_marks::severity_ink;
-use partitura_draw::{Ink, PathData, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, PathData, Rect, Shape, symbols, words_at};
 use partitura_words::grouped;
 
 impl FlowScene {
@@ -46,7 +46,7 @@ impl FlowScene {
         let text = |text: String| words_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
 
         let label = text(format!("{count} wait for send()")).or(text(count), room);
-        let mut shapes = signs::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
+        let mut shapes = symbols::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
         shapes.push(ink.text(label));
         shapes
     }

@@ -11,7 +11,7 @@ use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{BandId, PlacedRecord};
-use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, signs, words_at};
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, words_at};
 
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
@@ -238,7 +238,7 @@ impl FlowScene {
                 true => (Point::new(columns.source - 12.0, y), 6.5),
                 false => (Point::new(x + 16.0, y - 38.0), 16.0),
             };
-            shapes.extend(signs::producer(centre, radius, symptom.map_or(Ink::Soft, |_| bar)));
+            shapes.extend(symbols::producer(centre, radius, symptom.map_or(Ink::Soft, |_| bar)));
             self.kept_clear.push(around(centre, 2.0 * radius, 2.0 * radius));
         }
         if source.subject.is_some() {

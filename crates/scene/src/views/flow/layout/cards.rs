@@ -9,7 +9,7 @@ use crate::views::flow::describe::consumer_words;
 use crate::views::flow::model::FlowConsumer;
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{FlowRecord, PlacedRecord};
-use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood, Workers};
+use partitura_draw::symbols::{CardPlaces, Consumer, ConsumerCard, Mood, Workers};
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::Heat;
@@ -147,7 +147,7 @@ impl FlowScene {
 fn card_of(consumer: &FlowConsumer, busy: Option<f64>) -> ConsumerCard {
     let (left, timeout) = consumer.timeout.clone().unzip();
     ConsumerCard {
-        sign: Consumer {
+        symbol: Consumer {
             number: consumer.node.map(NodeId::number),
             busy,
             is_hot: Heat::from_load(busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),

@@ -3,7 +3,7 @@
 use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
-use partitura_draw::signs::{cylinder_paths, striped};
+use partitura_draw::symbols::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;

@@ -3,7 +3,7 @@
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
-use partitura_draw::signs::striped;
+use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
 use partitura_run::symptom::Severity;
 use partitura_words::grouped;

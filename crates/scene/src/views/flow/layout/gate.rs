@@ -46,7 +46,7 @@ impl FlowScene {
             .min_by(|a, b| (a - middle.y).abs().total_cmp(&(b - middle.y).abs()))
             .filter(|_| !model.is_keyless)
         {
-            shapes.extend(hash_sign(Point::new(middle.x, y), radius));
+            shapes.extend(hash_symbol(Point::new(middle.x, y), radius));
         }
         self.add_layer("gate", shapes);
         let words = symptom.map_or_else(
@@ -58,15 +58,15 @@ impl FlowScene {
 }
 
 /// A `#` in a disc.
-fn hash_sign(centre: Point, radius: f64) -> [Shape; 2] {
+fn hash_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
-    let mut sign = PathData::default();
+    let mut symbol = PathData::default();
     for side in [-0.22, 0.22] {
-        sign.add_lines(&[at(side + 0.09, -0.55), at(side - 0.09, 0.55)]);
-        sign.add_lines(&[at(-0.52, side), at(0.52, side)]);
+        symbol.add_lines(&[at(side + 0.09, -0.55), at(side - 0.09, 0.55)]);
+        symbol.add_lines(&[at(-0.52, side), at(0.52, side)]);
     }
     [
         Ink::Panel.fill().edged(Ink::Edge, 1.0).circle(centre, radius),
-        Ink::Text.stroke(radius / 8.0).path(sign),
+        Ink::Text.stroke(radius / 8.0).path(symbol),
     ]
 }

@@ -10,8 +10,8 @@ use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
-use partitura_draw::signs::Pile;
-use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
+use partitura_draw::symbols::Pile;
+use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, words_at};
 use partitura_lesson::ViewId;
 
 /// A lane at its place.
@@ -162,7 +162,7 @@ impl FlowScene {
             .flatten()
             .map(|symptom| symptom.severity)
             .min();
-        shapes.extend(signs::lane(rect, symptom.map(severity_ink)));
+        shapes.extend(symbols::lane(rect, symptom.map(severity_ink)));
         if let Some(weak) = lane.weak.as_ref().filter(|_| symptom.is_none()) {
             shapes.push(severity_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }

@@ -3,8 +3,8 @@
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
-use partitura_draw::signs::striped;
-use partitura_draw::{Ink, Rect, Shape, signs, words_at};
+use partitura_draw::symbols::striped;
+use partitura_draw::{Ink, Rect, Shape, symbols, words_at};
 use partitura_lesson::IntendedSymptom;
 use partitura_words::grouped;
 
@@ -49,8 +49,12 @@ impl FlowScene {
             ],
         };
         let (top, bottom) = (rect.y - 3.0, rect.bottom() + 3.0);
-        shapes.extend(signs::commit_mark(committed, (rect.y + 5.0, bottom + 5.0)));
-        shapes.extend(signs::position_mark(position, (top, rect.bottom() - 5.0), lane.is_read));
+        shapes.extend(symbols::commit_mark(committed, (rect.y + 5.0, bottom + 5.0)));
+        shapes.extend(symbols::position_mark(
+            position,
+            (top, rect.bottom() - 5.0),
+            lane.is_read,
+        ));
         if lane.skipped > 0 {
             let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
             shapes.extend(striped(

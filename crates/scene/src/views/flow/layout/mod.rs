@@ -61,7 +61,7 @@ pub(in crate::views::flow) struct FlowScene {
     pub(super) side_lanes: Vec<PlacedSideLane>,
     /// The texts on the bands. Dots pass behind them.
     pub(super) covered: Vec<Rect>,
-    /// Signs that the labels of a step should not cover.
+    /// Symbols that the labels of a step should not cover.
     kept_clear: Vec<Rect>,
     /// The width of a band for one record per second.
     pub(super) width_per_rate: f64,

@@ -2,7 +2,7 @@
 
 use super::{FlowScene, PlacedLane};
 use crate::views::flow::model::FlowLane;
-use partitura_draw::{KeyMark, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, signs};
+use partitura_draw::{KeyMark, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, symbols};
 use partitura_engine::base::Offset;
 
 impl FlowScene {
@@ -22,7 +22,7 @@ impl FlowScene {
         let mut shapes = draw_tiles(Vec::from_iter(places.zip(&lane.read).map(tile)).iter());
         if lane.partition.is_some() && lane.uncommitted.is_none() {
             let is_read = lane.is_read || self.model.is_shared;
-            shapes.extend(signs::position_mark(
+            shapes.extend(symbols::position_mark(
                 position,
                 (rect.y + 2.0, rect.bottom() - 2.0),
                 is_read,

@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::drawing::Click;
 use crate::target::Target;
 use crate::views::flow::model::{FlowSender, FlowSource};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 
 impl FlowScene {
     pub(super) fn sender_cards(&self) -> impl Iterator<Item = (&FlowSender, Rect)> {
@@ -41,8 +41,8 @@ impl FlowScene {
             let line = PathData::lines(&[(x, y), (x, band_y), (self.columns.source, band_y)]);
             let text = |share: f64, text: &str| words_at(x, card.y + share * card.h, size, text).middle();
             shapes.push(Ink::Key(source.mark.colour).stroke(4.0).path(line));
-            shapes.extend(signs::card(card, false, None));
-            shapes.extend(signs::producer(
+            shapes.extend(symbols::card(card, false, None));
+            shapes.extend(symbols::producer(
                 Point::new(x, card.y + 0.27 * card.h),
                 0.16 * card.h,
                 Ink::Soft,

@@ -6,7 +6,7 @@ use crate::drawing::Click;
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, words_at};
 use partitura_lesson::ViewId;
 use partitura_words::{grouped, time_exact};
 
@@ -120,13 +120,13 @@ impl FlowScene {
     fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
         let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
         let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
-        let mut shapes = signs::lane(rect, None);
+        let mut shapes = symbols::lane(rect, None);
         if lane.waiting > 0 {
             shapes.extend([ink.fill().faded(0.1).rect(rect, 9.0), ink.stroke(1.5).rect(rect, 9.0)]);
         }
-        let sign_ink = if lane.waiting > 0 { ink } else { Ink::Faint };
+        let symbol_ink = if lane.waiting > 0 { ink } else { Ink::Faint };
         let radius = (rect.h / 2.0 - 5.0).clamp(6.0, 11.0);
-        let sign = Point::new(rect.x + radius + 8.0, y);
+        let symbol = Point::new(rect.x + radius + 8.0, y);
         let longest = self
             .model
             .side_lanes
@@ -136,14 +136,14 @@ impl FlowScene {
             .unwrap_or(0)
             .max(1);
         shapes.extend(match lane.tier {
-            Some((_, delay_us)) => clock(sign, radius, 0.75 * delay_us as f64 / longest as f64, sign_ink),
-            None => signs::bin(around(sign, 1.7 * radius, 2.1 * radius), sign_ink).to_vec(),
+            Some((_, delay_us)) => clock(symbol, radius, 0.75 * delay_us as f64 / longest as f64, symbol_ink),
+            None => symbols::bin(around(symbol, 1.7 * radius, 2.1 * radius), symbol_ink).to_vec(),
         });
         let text = lane
             .tier
             .map_or_else(|| "dead".to_owned(), |(_, delay_us)| time_exact(delay_us));
         let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
-        shapes.push(Ink::Text.text(words_at(sign.x + radius + 5.0, y, size, text).strong().fit(room)));
+        shapes.push(Ink::Text.text(words_at(symbol.x + radius + 5.0, y, size, text).strong().fit(room)));
         if columns.is_narrow {
             let name = lane
                 .tier
@@ -173,16 +173,16 @@ impl FlowScene {
         let ((dial, radius), (left, right)) = (card.places().dial(), card.places().room());
         let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
         shapes.push(Ink::Edge.stroke(1.2).path(link));
-        shapes.extend(signs::card(card.rect, false, None));
-        shapes.extend(signs::Consumer::new(signs::Mood::Works).shapes(dial, radius));
+        shapes.extend(symbols::card(card.rect, false, None));
+        shapes.extend(symbols::Consumer::new(symbols::Mood::Works).shapes(dial, radius));
         let (corner, size) = (
             Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius),
             (0.45 * radius).max(5.5),
         );
         shapes.extend(if lane.left > 0 {
-            signs::tick_sign(corner, size)
+            symbols::tick_symbol(corner, size)
         } else {
-            signs::again_sign(corner, size)
+            symbols::again_symbol(corner, size)
         });
         if card.places().has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
             let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };

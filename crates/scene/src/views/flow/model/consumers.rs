@@ -8,7 +8,7 @@ use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
 use crate::worst_first::sort_by_cached_key;
 use partitura_draw::RecordLook;
-use partitura_draw::signs::{Mood, Pile};
+use partitura_draw::symbols::{Mood, Pile};
 use partitura_engine::apps::consumer_app::{ConsumerApp, WorkerTask};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
@@ -135,7 +135,7 @@ pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -
     shown.look = match record.outcome {
         Outcome::Done => RecordLook::Plain,
         Outcome::Again => RecordLook::Again,
-        // With many records, these signs would only flicker.
+        // With many records, these symbols would only flicker.
         Outcome::Late if shown.title.is_none() && (shown.is_quiet || !story.is_slow || !story.shows_order) => {
             RecordLook::Plain
         }

@@ -5,7 +5,7 @@ use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use crate::worst_first::{rank, sort_by_cached_key};
-use partitura_draw::signs::Pile;
+use partitura_draw::symbols::Pile;
 use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;

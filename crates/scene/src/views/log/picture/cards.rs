@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
 use crate::views::log::writers::Writer;
-use partitura_draw::signs::{self, Consumer};
+use partitura_draw::symbols::{self, Consumer};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
@@ -88,7 +88,7 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
         Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(IntendedSymptom::Aborted), "aborted"),
         Some(TransactionState::Empty) | None => (Ink::Soft, ""),
     };
-    let mut shapes = signs::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
+    let mut shapes = symbols::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
     let line = |from_below: f64, text: &str| {
         words_at(
             rect.centre().x,
@@ -115,9 +115,9 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
         _ => {
             shapes.extend(
                 left.into_iter()
-                    .flat_map(|(_, share)| signs::ring(centre, radius, share, Ink::Warn)),
+                    .flat_map(|(_, share)| symbols::ring(centre, radius, share, Ink::Warn)),
             );
-            shapes.extend(signs::producer(centre, -0.62 * radius, Ink::Soft));
+            shapes.extend(symbols::producer(centre, -0.62 * radius, Ink::Soft));
         }
     }
     let name = line(1.0, label);

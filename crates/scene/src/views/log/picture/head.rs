@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::{self, Badge, Rule};
+use partitura_draw::symbols::{self, Badge, Rule};
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_words::counted;
 
@@ -31,7 +31,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let (mut left, mut right) = (name.bounds().right() + 4.0, log.head.right());
     shapes.push(Ink::Text.text(name));
     if copy.is_leader {
-        shapes.push(signs::crown(Point::new(left + 0.6 * font, y), 1.15 * font, Rule::Rules));
+        shapes.push(symbols::crown(
+            Point::new(left + 0.6 * font, y),
+            1.15 * font,
+            Rule::Rules,
+        ));
         left += 1.5 * font;
     }
     if sheet.shown.details.is_free() {

@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Course, Ink, Point, Rect, Tile, around, signs, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, words_at};
 use partitura_words::listed;
 
 const TITLE: &str = "The newest record of each key";
@@ -12,7 +12,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let Some(room) = log.latest else { return };
     let frame = Rect::new(room.x, room.y + 0.4 * room.h, room.w, 0.6 * room.h);
     let title = words_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
-    let mut shapes = signs::card(frame, false, None);
+    let mut shapes = symbols::card(frame, false, None);
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
     let (newest, mut said) = (log.copy.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
     let (pitch, height) = (frame.w / newest.len().max(1) as f64, frame.h - 2.9 * log.line);

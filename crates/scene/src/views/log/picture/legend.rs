@@ -1,10 +1,10 @@
-//! The signs of a log, each with its meaning.
+//! The symbols of a log, each with its meaning.
 
 use super::segments::segment;
 use super::watermarks::last_stable;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, RecordLook, around, signs};
+use partitura_draw::{Ink, RecordLook, around, symbols};
 
 pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     let (at, tile) = (SAMPLE.centre(), |look| sample_tile("A", look).shapes());
@@ -20,14 +20,14 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A tombstone: it has no value, and deletes its key.",
         ),
         (
-            vec![signs::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
+            vec![symbols::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
             "The cleaner or retention has removed the record. Its offset stays empty.",
         ),
         (
-            signs::tick_sign(at, 11.0).to_vec(),
+            symbols::tick_symbol(at, 11.0).to_vec(),
             "A commit marker. It takes an offset, and no application sees it.",
         ),
-        (signs::cross_sign(at, 11.0, Ink::Soft).to_vec(), "An abort marker."),
+        (symbols::cross_symbol(at, 11.0, Ink::Soft).to_vec(), "An abort marker."),
         (
             segment(SAMPLE.inset(2.0), SegmentState::Closed(Some(0.6)), "7 s", 11.0),
             "A segment, with the time until retention deletes it.",
@@ -41,7 +41,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "The last stable offset. A consumer with read_committed stops here.",
         ),
         (
-            vec![signs::watermark(at.x, (4.0, 32.0), true)],
+            vec![symbols::watermark(at.x, (4.0, 32.0), true)],
             "The high watermark. All consumers stop here.",
         ),
     ])

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::log::readers::Reader;
 use crate::views::log::strip::ColumnContent;
-use partitura_draw::signs::{self, Consumer, Mood};
+use partitura_draw::symbols::{self, Consumer, Mood};
 use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, words_at};
 use partitura_lesson::IntendedSymptom;
 
@@ -17,7 +17,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             ..*row
         };
         let (radius, y, x) = (0.42 * way.h, way.centre().y + 0.05 * way.h, log.border(reader.reach));
-        let sign = around(
+        let symbol = around(
             Point::new((x + radius).min(row.right() - radius), y),
             2.0 * radius,
             2.0 * radius,
@@ -25,7 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let mut shapes = vec![
             Ink::Edge
                 .stroke(2.0)
-                .path(PathData::lines(&[(log.tiles.x, y), (sign.x, y)])),
+                .path(PathData::lines(&[(log.tiles.x, y), (symbol.x, y)])),
         ];
         shapes.push(
             Ink::Text
@@ -38,23 +38,23 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             number: reader.owner.filter(|_| radius >= 12.0),
             ..Consumer::new(reader.mood)
         };
-        shapes.extend(consumer.shapes(sign.centre(), radius));
+        shapes.extend(consumer.shapes(symbol.centre(), radius));
         let (labels, said) = words(
             reader,
             Rect::new(row.x, way.bottom(), row.w, log.line),
-            sign.centre().x,
+            symbol.centre().x,
             sheet.font,
         );
-        let whole = labels.iter().fold(sign, |all, label| all.union(&label.bounds()));
+        let whole = labels.iter().fold(symbol, |all, label| all.union(&label.bounds()));
         shapes.extend(labels.into_iter().map(Shape::Text));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
         sheet.keep_clear(Rect {
-            w: sign.right() - way.x,
+            w: symbol.right() - way.x,
             ..way
         });
         let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
         if is_shown && log.copy.id.0.index == 0 {
-            sheet.target(Target::Group, sign);
+            sheet.target(Target::Group, symbol);
         }
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
         sheet.say(said.clone());
@@ -90,7 +90,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
             };
             tiles.extend(tile(sheet, log, place, rect).map(plain));
         } else if has_skipped && matches!(column.content, ColumnContent::Record { .. }) {
-            shapes.extend(signs::cross_sign(rect.centre(), 0.45 * side, Ink::Bad));
+            shapes.extend(symbols::cross_symbol(rect.centre(), 0.45 * side, Ink::Bad));
         }
     }
     shapes.extend(draw_tiles(tiles.iter()));

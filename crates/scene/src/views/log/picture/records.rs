@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
-use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, signs, words_at};
+use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, words_at};
 use partitura_words::grouped;
 
 /// The tile of a column that has a record.
@@ -61,18 +61,22 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
         match (&column.content, tile(sheet, log, place, rect)) {
             _ if copy.strip.is_freed(place) && column.content != ColumnContent::More => {
-                shapes.push(signs::empty_places([rect], Ink::Edge));
+                shapes.push(symbols::empty_places([rect], Ink::Edge));
             }
             // The records of a busy log change their places too often to be followed.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
             (_, Some(tile)) if copy.is_leader => sheet.record(tile.along([log.inlet().centre()])),
             (_, Some(tile)) => sheet.record(tile.without_name()),
-            (ColumnContent::Marker { commit: true }, _) => shapes.extend(signs::tick_sign(centre, radius)),
+            (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
-                shapes.extend(signs::cross_sign(centre, radius, outcome_ink(sheet, Outcome::Aborted)));
+                shapes.extend(symbols::cross_symbol(
+                    centre,
+                    radius,
+                    outcome_ink(sheet, Outcome::Aborted),
+                ));
             }
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
-            _ => shapes.push(signs::empty_places([rect], Ink::Edge)),
+            _ => shapes.push(symbols::empty_places([rect], Ink::Edge)),
         }
         let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
         // Offsets that would cover each other are left out.

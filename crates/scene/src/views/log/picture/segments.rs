@@ -3,14 +3,14 @@
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, Point, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, symbols, words_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let copy = log.copy;
     let mut shapes = if copy.is_down {
-        signs::card(log.lane, true, None)
+        symbols::card(log.lane, true, None)
     } else {
-        signs::lane(
+        symbols::lane(
             log.lane,
             copy.store
                 .as_ref()
@@ -32,11 +32,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
         ));
     }
     if let Some(store) = &copy.store {
-        shapes.extend(super::store::signs_in_lane(log, store, sheet.font));
+        shapes.extend(super::store::symbols_in_lane(log, store, sheet.font));
     }
     if log.topic.has_producers && copy.is_leader {
         let inlet = log.inlet();
-        shapes.extend(signs::producer(
+        shapes.extend(symbols::producer(
             inlet.centre(),
             -(0.3 * inlet.w).min(0.5 * inlet.h),
             Ink::Soft,
@@ -65,7 +65,7 @@ pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -
     if let SegmentState::Closed(Some(left)) = state
         && rect.w >= 6.5 * font
     {
-        shapes.extend(signs::ring(
+        shapes.extend(symbols::ring(
             Point::new(at.x + 0.5 * font, at.y),
             0.38 * font,
             left,

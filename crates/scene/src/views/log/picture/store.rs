@@ -1,14 +1,14 @@
-//! What only the remote store's row has: the line above it, and the signs of its symptom.
+//! What only the remote store's row has: the line above it, and the symbols of its symptom.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::scene::StoreRow;
-use partitura_draw::signs::{self, Badge};
+use partitura_draw::symbols::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
 
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
     let (head, font, y) = (log.head, sheet.font, log.head.y + log.line / 2.0);
-    let (mut shapes, _) = signs::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
+    let (mut shapes, _) = symbols::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
     let name = words_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
     let (left, mut right) = (name.bounds().right() + 0.8 * font, head.right());
     shapes.push(Ink::Text.text(name));
@@ -28,19 +28,19 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
 }
 
-/// The signs in the store's lane: nothing gets through, or all is deleted.
-pub(super) fn signs_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
+/// The symbols in the store's lane: nothing gets through, or all is deleted.
+pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some((words, is_lost)) = &store.emptied {
         let (ink, side) = (if *is_lost { Ink::Bad } else { Ink::Soft }, log.tiles.h.min(90.0));
         let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
-        shapes.extend(signs::bin(around(centre, 0.8 * side, side), ink));
+        shapes.extend(symbols::bin(around(centre, 0.8 * side, side), ink));
         shapes.push(ink.text(words_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
     }
     if store.symptom.is_some() {
         let room = log.lane.right() - log.border(log.copy.strip.columns.len());
         let radius = (0.4 * room).min(0.4 * log.tiles.h).min(28.0);
-        shapes.extend(signs::no_entry_sign(
+        shapes.extend(symbols::no_entry_symbol(
             Point::new(log.lane.right() - 1.25 * radius, log.tiles.centre().y),
             radius,
         ));

@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
-use partitura_draw::{Ink, PathData, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, PathData, Rect, Shape, symbols, words_at};
 use partitura_lesson::Detail;
 
 /// The wall in front of an open transaction, with a shadow on all that lies behind it.
@@ -23,7 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             .into_iter()
             .flat_map(|border| last_stable(log.span(border..log.end(), log.lane))),
     );
-    shapes.extend(committed.map(|border| signs::watermark(log.border(border), (row.y, row.bottom()), true)));
+    shapes.extend(committed.map(|border| symbols::watermark(log.border(border), (row.y, row.bottom()), true)));
     let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
     // A lesson that has not explained the high watermark shows only its line.
     let committed = committed.filter(|_| sheet.shown.details.has(Detail::Watermark));

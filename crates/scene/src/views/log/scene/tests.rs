@@ -36,7 +36,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
 
 /// A strip as text: each frame with its state and its columns.
 fn drawn(copy: &LogCopy) -> String {
-    let sign = |column: &StripColumn| match &column.content {
+    let symbol = |column: &StripColumn| match &column.content {
         ColumnContent::Record {
             key,
             is_tombstone: true,
@@ -53,7 +53,7 @@ fn drawn(copy: &LogCopy) -> String {
             "[{state}: {}]",
             copy.strip.columns[frame.columns.clone()]
                 .iter()
-                .map(sign)
+                .map(symbol)
                 .collect::<String>()
         )
     });

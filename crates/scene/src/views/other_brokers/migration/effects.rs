@@ -5,8 +5,8 @@ use super::model::{Column, Columns};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
-use partitura_draw::signs::{cross_sign, cylinder};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_draw::symbols::{cross_symbol, cylinder};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_words::{counted, grouped};
 
@@ -79,9 +79,9 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
         sheet.thing(id, rect, words, Click::NOTHING);
     }
     if column.is_lost {
-        shapes.extend(cross_sign(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
+        shapes.extend(cross_symbol(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
     } else if !column.outcomes.contains(&MigrationOutcome::Effect) {
-        shapes.push(signs::empty_places([slot], Ink::Edge));
+        shapes.push(symbols::empty_places([slot], Ink::Edge));
     }
     for side in MigrationSide::BOTH {
         let (from, down) = (board.gap(side).0, if side == MigrationSide::Queue { 1.0 } else { -1.0 });

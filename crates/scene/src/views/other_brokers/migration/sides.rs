@@ -6,8 +6,8 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
 use crate::views::other_brokers::{icons, producer};
-use partitura_draw::signs::{Consumer, Mood};
-use partitura_draw::{Course, Ink, Point, READ_OPACITY, Rect, Shape, around, signs};
+use partitura_draw::symbols::{Consumer, Mood};
+use partitura_draw::{Course, Ink, Point, READ_OPACITY, Rect, Shape, around, symbols};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
 pub(super) fn draw(
@@ -51,7 +51,7 @@ pub(super) fn draw(
     let x = board.x(reader);
     shapes.extend(match side {
         MigrationSide::Queue => draw_queue(sheet, row, board, columns, reader),
-        MigrationSide::Kafka => signs::lane(lane, None),
+        MigrationSide::Kafka => symbols::lane(lane, None),
     });
 
     let entry = [from, corner, end];
@@ -129,6 +129,6 @@ fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns
     };
     icons::pipe(pipe, false)
         .into_iter()
-        .chain(signs::bin(bin, Ink::Soft))
+        .chain(symbols::bin(bin, Ink::Soft))
         .collect()
 }

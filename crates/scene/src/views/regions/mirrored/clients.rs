@@ -6,8 +6,8 @@ use super::model::{has_running_consumer, is_down};
 use super::{Column, REGIONS, part_name};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
-use crate::views::regions::signs::{Client, arrow, client};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, signs, words_at};
+use crate::views::regions::symbols::{Client, arrow, client};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, words_at};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
         let (from, to) = (away.0.name(), home.0.name());
         sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
-        let place = |kind| signs::empty_card(layout.client(away.0, kind));
+        let place = |kind| symbols::empty_card(layout.client(away.0, kind));
         sheet.layer("no-clients", KINDS.map(place).to_vec());
     }
     for (part, kind) in (10..).zip(KINDS) {

@@ -4,9 +4,9 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
 use crate::drawing::{Click, Sheet};
 use crate::views::regions::captions::Captions;
-use crate::views::regions::signs::arrow;
-use partitura_draw::signs::{again_sign, striped};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use crate::views::regions::symbols::arrow;
+use partitura_draw::symbols::{again_symbol, striped};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 use partitura_engine::trace::Region;
 use partitura_words::counted;
 
@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
 
 /// A line across the lane, with a head on the side of the clients.
 fn pointer(lane: Rect, region: Region, x: f64, is_read: bool) -> [Shape; 2] {
-    signs::position_mark(
+    symbols::position_mark(
         x,
         (outer_edge(lane, region, x).y, inner_edge(lane, region, x).y),
         is_read,
@@ -72,7 +72,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         let bar = scale.in_bar(lane, longest).filter(|bar| bar.w > 12.0);
         shapes.extend(
             bar.into_iter()
-                .flat_map(|bar| again_sign(bar.centre(), radius.min(0.5 * bar.w))),
+                .flat_map(|bar| again_symbol(bar.centre(), radius.min(0.5 * bar.w))),
         );
     }
     let text = format!("{} twice", column.count(twice));

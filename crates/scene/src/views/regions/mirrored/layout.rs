@@ -1,7 +1,7 @@
 //! East is above west. The records of east are in the left column, and those of west in the right one.
 
 use crate::drawing::Sheet;
-use crate::views::regions::signs::{Client, client_size};
+use crate::views::regions::symbols::{Client, client_size};
 use partitura_draw::{Point, Rect};
 use partitura_engine::trace::Region;
 

@@ -6,7 +6,7 @@ use super::{Column, REGIONS};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::regions::captions::Captions;
-use partitura_draw::signs::card;
+use partitura_draw::symbols::card;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;

@@ -7,9 +7,9 @@ use super::{Column, part_name};
 use crate::drawing::{Click, Sheet};
 use crate::palette::{record_of, tile_id};
 use crate::views::regions::captions::Captions;
-use crate::views::regions::signs::Client;
-use partitura_draw::signs::{cross_sign, lane, striped};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, signs, words_at};
+use crate::views::regions::symbols::Client;
+use partitura_draw::symbols::{cross_symbol, lane, striped};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, symbols, words_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
 use partitura_run::projections::traffic::RecordId;
@@ -56,18 +56,18 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
     let is_lost = pair.source.is_down;
     let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.copy_lane, offset));
     let empty = scale.in_bar(column.copy_lane, &tail).into_iter().chain(slots);
-    let mut shapes = vec![signs::empty_places(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
+    let mut shapes = vec![symbols::empty_places(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
     let own = scale.stretch(column.source_lane, &tail);
     let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
     let name = origin.name();
     if is_lost {
         let radius = (0.19 * own.h).min(12.0);
-        let sign = Point::new(own.right() + radius, own.centre().y);
+        let symbol = Point::new(own.right() + radius, own.centre().y);
         shapes.extend([
             Ink::Bad.fill().faded(0.25).rect(own, 6.0),
             Ink::Bad.stroke(2.5).rect(own, 6.0),
         ]);
-        shapes.extend(cross_sign(sign, radius, Ink::Bad));
+        shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.figures.not_copied));
         let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
             .strong()

@@ -10,13 +10,13 @@ mod offsets;
 mod scale;
 
 use super::captions::Captions;
-use super::signs::Client;
+use super::symbols::Client;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
-use partitura_draw::signs::cross_sign;
-use partitura_draw::{Ink, Point, Rect, signs, words_at};
+use partitura_draw::symbols::cross_symbol;
+use partitura_draw::{Ink, Point, Rect, symbols, words_at};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 use partitura_words::{capitalised, grouped};
@@ -117,14 +117,14 @@ pub(super) fn draw(sheet: &mut Sheet) {
 fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let (rect, name) = (layout.band(region), region.name());
     let is_down = sheet.run.world().region(region).is_some_and(is_down);
-    let mut shapes = signs::card(rect, is_down, None);
+    let mut shapes = symbols::card(rect, is_down, None);
     let (title, size) = (layout.title(region), 0.2 * rect.h);
     let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
     let (mut x, end) = (title.x, producer.min(consumer));
     // The name comes first if there is no room for both.
     if end - x > 1.25 * size + 3.5 * layout.font {
         let centre = Point::new(x + size / 2.0, title.y);
-        shapes.extend(signs::machines(
+        shapes.extend(symbols::machines(
             centre,
             size,
             3,
@@ -132,7 +132,7 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
         ));
         shapes.extend(
             is_down
-                .then(|| cross_sign(centre, 0.42 * size, Ink::Bad))
+                .then(|| cross_symbol(centre, 0.42 * size, Ink::Bad))
                 .into_iter()
                 .flatten(),
         );

@@ -2,7 +2,7 @@
 
 use super::model::{MAX_SITES, Stretched};
 use crate::drawing::Sheet;
-use crate::views::regions::signs::client_size;
+use crate::views::regions::symbols::client_size;
 use partitura_draw::{Point, Rect, around, between};
 
 /// With this latency the triangle fills the picture.

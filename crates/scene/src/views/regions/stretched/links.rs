@@ -4,8 +4,8 @@ use super::layout::Layout;
 use super::model::Stretched;
 use crate::drawing::Sheet;
 use crate::views::regions::captions::Captions;
-use crate::views::regions::signs::arrow;
-use partitura_draw::signs::tick_sign;
+use crate::views::regions::symbols::arrow;
+use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, Shape, between, words_at};
 use partitura_words::time_down;
 
@@ -81,7 +81,7 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
     let radius = 0.85 * sheet.font;
     if length > 5.0 * radius {
         let behind = (share - 2.4 * radius / length).max(0.0);
-        shapes.extend(tick_sign(aside(between(to, from, behind), -2.0 * width), radius));
+        shapes.extend(tick_symbol(aside(between(to, from, behind), -2.0 * width), radius));
     }
     Some(shapes)
 }

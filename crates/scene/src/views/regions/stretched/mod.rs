@@ -6,12 +6,12 @@ mod model;
 mod sites;
 mod waits;
 
-use super::signs::{Client, client};
+use super::symbols::{Client, client};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use layout::{Layout, edge_towards};
 use model::Stretched;
-use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::symbols::{cross_symbol, tick_symbol};
 use partitura_draw::{Course, Ink, Point, around, draw_tiles, words_at};
 use partitura_engine::base::NodeId;
 use partitura_words::counted;
@@ -75,7 +75,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     sheet.thing("producer".to_owned(), rect, words, Click::NOTHING).value = Some(unanswered);
 }
 
-/// A sign for each controller, while one of them is down.
+/// A symbol for each controller, while one of them is down.
 fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let numbers = 1..=sheet.world.setup().controllers;
     let are_up: Vec<bool> = numbers
@@ -91,9 +91,9 @@ fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     for (place, is_up) in are_up.into_iter().rev().enumerate() {
         let centre = Point::new(corner.x - (1.0 + 2.4 * place as f64) * radius, corner.y - 1.9 * font);
         shapes.extend(if is_up {
-            tick_sign(centre, radius)
+            tick_symbol(centre, radius)
         } else {
-            cross_sign(centre, radius, Ink::Bad)
+            cross_symbol(centre, radius, Ink::Bad)
         });
     }
     sheet.layer("quorum", shapes);

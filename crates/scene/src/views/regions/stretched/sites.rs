@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::model::{Site, Stretched};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::{Rule, card, crown, lane, machines, ring};
+use partitura_draw::symbols::{Rule, card, crown, lane, machines, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};

@@ -2,7 +2,7 @@
 
 use super::model::{Stretched, Wait};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::tick_sign;
+use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
 use partitura_words::time_down;
@@ -47,7 +47,7 @@ fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     let ink = if wait.is_over { Ink::Soft } else { Ink::Warn };
     shapes.push(ink.fill().rect(Rect::new(x, y - 0.3 * size, length, 0.6 * size), 3.0));
     if wait.is_over {
-        shapes.extend(tick_sign(Point::new(x + length + 0.6 * size, y), 0.48 * size));
+        shapes.extend(tick_symbol(Point::new(x + length + 0.6 * size, y), 0.48 * size));
     }
     let label = words_at(x + length + 1.3 * size, y, sheet.font, time_down(wait.us));
     shapes.push(Ink::Text.text(label));

@@ -3,13 +3,13 @@
 use crate::{Ink, PathData, Point, Shape, around};
 
 /// A disc with a cross: it has failed, or is refused.
-pub fn cross_sign(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
+pub fn cross_symbol(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let cross = PathData::cross(centre, 0.38 * radius);
     [disc(centre, radius, ink), Ink::Paper.stroke(0.22 * radius).path(cross)]
 }
 
 /// A disc with a tick: it has succeeded.
-pub fn tick_sign(centre: Point, radius: f64) -> [Shape; 2] {
+pub fn tick_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let tick = PathData::lines(&[at(-0.45, 0.05), at(-0.12, 0.38), at(0.45, -0.32)]);
     [
@@ -19,7 +19,7 @@ pub fn tick_sign(centre: Point, radius: f64) -> [Shape; 2] {
 }
 
 /// A disc with an arrow that turns back: it is done again.
-pub fn again_sign(centre: Point, radius: f64) -> [Shape; 2] {
+pub fn again_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let (mut turn, x) = (PathData::arc(centre, 0.52 * radius, 0.75), centre.x - 0.52 * radius);
     let tip = Point::new(x, centre.y - 0.2 * radius);
     turn.add_arrow(Point::new(x, centre.y + radius), tip, 0.3 * radius);
@@ -30,7 +30,7 @@ pub fn again_sign(centre: Point, radius: f64) -> [Shape; 2] {
 }
 
 /// A disc with a bar: nothing gets through here.
-pub fn no_entry_sign(centre: Point, radius: f64) -> [Shape; 2] {
+pub fn no_entry_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let bar = around(centre, 1.24 * radius, 0.38 * radius);
     [disc(centre, radius, Ink::Bad), Ink::Paper.fill().rect(bar, 0.5)]
 }

@@ -1,7 +1,7 @@
 //! The small pictures that say what a part of a region is.
 
-use partitura_draw::signs::{Consumer, Mood, card};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_draw::symbols::{Consumer, Mood, card};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 
 /// A kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -10,7 +10,7 @@ pub(super) enum Client {
     Consumer,
 }
 
-/// The card of a client, with its sign and its name.
+/// The card of a client, with its symbol and its name.
 pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: bool) -> Vec<Shape> {
     let (radius, ink) = (
         0.24 * rect.h.min(0.33 * rect.w),
@@ -19,7 +19,7 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
     let centre = Point::new(rect.x + 1.7 * radius, rect.centre().y);
     let mut shapes = card(rect, is_down, None);
     match kind {
-        Client::Producer => shapes.extend(signs::producer(centre, radius, if is_down { ink } else { Ink::Soft })),
+        Client::Producer => shapes.extend(symbols::producer(centre, radius, if is_down { ink } else { Ink::Soft })),
         Client::Consumer => {
             let mood = if is_down { Mood::Crashed } else { Mood::Works };
             shapes.extend(Consumer::new(mood).shapes(centre, 1.2 * radius));

@@ -1,4 +1,4 @@
-//! One sign for each thing. Pictures differ, and their parts do not: a view draws none of these itself.
+//! One symbol for each thing. Pictures differ, and their parts do not: a view draws none of these itself.
 //!
 //! A record is a [`Tile`](crate::Tile), or a [`Dot`](crate::Dot) among too many to follow.
 
@@ -26,7 +26,7 @@ pub use card::{card, dead_card, empty_card};
 pub use consumer::{Consumer, Mood};
 pub use consumer_card::{CardPlaces, ConsumerCard};
 pub use crown::{Rule, crown, crown_outline};
-pub use disc::{again_sign, cross_sign, no_entry_sign, tick_sign};
+pub use disc::{again_symbol, cross_symbol, no_entry_symbol, tick_symbol};
 pub use lane::{commit_mark, lane, position_mark, watermark};
 pub use lock::{door_key, padlock};
 pub use machines::machines;

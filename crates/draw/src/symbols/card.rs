@@ -1,6 +1,6 @@
 //! The box of a process.
 
-use super::cross_sign;
+use super::cross_symbol;
 use crate::{Ink, Point, Rect, Shape};
 
 const CORNER: f64 = 11.0;
@@ -23,7 +23,7 @@ pub fn dead_card(rect: Rect, ink: Ink) -> Vec<Shape> {
     ];
     if ink == Ink::Bad {
         let radius = (0.3 * rect.h).min(9.0);
-        shapes.extend(cross_sign(Point::new(rect.right() - 4.0, rect.y + 4.0), radius, ink));
+        shapes.extend(cross_symbol(Point::new(rect.right() - 4.0, rect.y + 4.0), radius, ink));
     }
     shapes
 }

@@ -1,4 +1,4 @@
-//! A consumer on a card: its sign, its name and its state, and room for the records that it has handled.
+//! A consumer on a card: its symbol, its name and its state, and room for the records that it has handled.
 
 use super::{Consumer, Mood, Workers, card, empty_card};
 use crate::{Ink, Point, Rect, Shape, words_at};
@@ -57,31 +57,31 @@ impl CardPlaces {
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConsumerCard {
     /// Without a number, the card stands for several.
-    pub sign: Consumer,
+    pub symbol: Consumer,
     /// `Consumer 2`.
     pub name: String,
     /// Its state in words, unless it simply works.
     pub notice: Option<String>,
-    /// What is left of the timeout in its sign, in words.
+    /// What is left of the timeout in its symbol, in words.
     pub timeout: Option<String>,
 }
 
 impl ConsumerCard {
-    /// The card and the sign, without any words.
+    /// The card and the symbol, without any words.
     pub fn frame(&self, rect: Rect) -> Vec<Shape> {
-        let mut shapes = match (self.sign.mood, self.sign.symptom) {
+        let mut shapes = match (self.symbol.mood, self.symbol.symptom) {
             (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
             (mood, symptom) => card(rect, mood == Mood::Crashed, symptom),
         };
         let (centre, radius) = CardPlaces(rect).dial();
-        shapes.extend(self.sign.shapes(centre, radius));
+        shapes.extend(self.symbol.shapes(centre, radius));
         shapes
     }
 
     /// The shapes, and the right edge of the room that is left for records.
     pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
-        let (mut shapes, card, ink) = (self.frame(rect), CardPlaces(rect), self.sign.ink());
-        let percent = self.sign.busy.map(|busy| {
+        let (mut shapes, card, ink) = (self.frame(rect), CardPlaces(rect), self.symbol.ink());
+        let percent = self.symbol.busy.map(|busy| {
             if busy < 0.005 {
                 "idle".to_owned()
             } else {
@@ -101,7 +101,7 @@ impl ConsumerCard {
             let name = words_at(left, y, 12.0, &self.name).strong();
             // The dial has the number, too.
             let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
-            let has_no_records = !has_records || self.sign.mood == Mood::Crashed;
+            let has_no_records = !has_records || self.symbol.mood == Mood::Crashed;
             match state(y) {
                 Some(_) if has_no_records => {
                     let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));
@@ -116,10 +116,10 @@ impl ConsumerCard {
             }
             return (shapes, right);
         }
-        let text = match self.sign.number {
+        let text = match self.symbol.number {
             None => Some(words_at(right, rect.centre().y, 11.5, &self.name).end()),
-            // The dial has a sign in the place of the number.
-            Some(number) if !matches!(self.sign.mood, Mood::Works | Mood::Spare) => {
+            // The dial has a symbol in the place of the number.
+            Some(number) if !matches!(self.symbol.mood, Mood::Works | Mood::Spare) => {
                 state(rect.centre().y).map(|state| {
                     let whole = format!("{number}: {}", state.text);
                     state

@@ -32,7 +32,7 @@ pub fn crown(centre: Point, width: f64, rule: Rule) -> Shape {
     }
 }
 
-/// Its outline, for a small sign in another colour.
+/// Its outline, for a small symbol in another colour.
 pub fn crown_outline(centre: Point, width: f64) -> PathData {
     tilted(centre, width, 0.0)
 }

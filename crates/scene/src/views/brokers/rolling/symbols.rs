@@ -1,6 +1,6 @@
 //! The shapes of a rolling restart: a version, a barrier, an hourglass.
 
-use partitura_draw::signs::{cross_sign, ring};
+use partitura_draw::symbols::{cross_symbol, ring};
 use partitura_draw::{Colour, Ink, PathData, Point, Shape, around};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Rolled;
@@ -75,7 +75,7 @@ impl Barrier {
             Self::Holding => striped(Ink::Warn),
             Self::Open => vec![arms(Ink::Ok, half * 0.7, half * 0.7)],
             Self::Broken => {
-                let cross = cross_sign(centre, half * 0.55, Ink::Bad);
+                let cross = cross_symbol(centre, half * 0.55, Ink::Bad);
                 [arms(Ink::Bad, half * 0.4, half)].into_iter().chain(cross).collect()
             }
         }

@@ -23,7 +23,7 @@ pub enum Mood {
 /// A smaller ring has room for the number or for the person, and not for both.
 const ROOMY: f64 = 12.0;
 
-/// What the sign of a consumer shows.
+/// What the symbol of a consumer shows.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Consumer {
     /// `None` for a group, and for one without a number.
@@ -68,7 +68,7 @@ impl Consumer {
         }
     }
 
-    /// Its sign.
+    /// Its symbol.
     pub fn shapes(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let mut shapes = self.ring(centre, radius, self.ink());
         shapes.extend(self.inside(centre, radius));
@@ -100,7 +100,7 @@ impl Consumer {
     }
 
     fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
-        let (ink, sign) = (self.ink(), 0.36 * radius);
+        let (ink, symbol) = (self.ink(), 0.36 * radius);
         let own = if self.mood == Mood::Spare {
             Ink::Faint
         } else {
@@ -109,14 +109,17 @@ impl Consumer {
         let number =
             |at: Point, size: f64| Some(words_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
         let mut shapes = match self.mood {
-            Mood::Crashed => vec![ink.stroke((0.2 * radius).max(1.5)).path(PathData::cross(centre, sign))],
-            Mood::Closed => vec![ink.fill().rect(around(centre, 1.8 * sign, 1.8 * sign), 1.0)],
+            Mood::Crashed => vec![
+                ink.stroke((0.2 * radius).max(1.5))
+                    .path(PathData::cross(centre, symbol)),
+            ],
+            Mood::Closed => vec![ink.fill().rect(around(centre, 1.8 * symbol, 1.8 * symbol), 1.0)],
             Mood::Waits | Mood::Hangs => {
                 let bar = |side: f64| {
                     around(
-                        Point::new(centre.x + side * 0.6 * sign, centre.y),
-                        0.65 * sign,
-                        2.2 * sign,
+                        Point::new(centre.x + side * 0.6 * symbol, centre.y),
+                        0.65 * symbol,
+                        2.2 * symbol,
                     )
                 };
                 vec![ink.fill().rect(bar(-1.0), 1.0), ink.fill().rect(bar(1.0), 1.0)]

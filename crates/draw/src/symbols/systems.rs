@@ -1,9 +1,9 @@
 //! The systems around Kafka.
 
-use super::cross_sign;
+use super::cross_symbol;
 use crate::{Ink, PathData, Point, Rect, Shape, around};
 
-/// A plug, the sign of Kafka Connect. It reaches about `size` to each side.
+/// A plug, the symbol of Kafka Connect. It reaches about `size` to each side.
 pub fn plug(centre: Point, size: f64) -> PathData {
     let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
     let mut path = PathData::default();
@@ -41,7 +41,7 @@ pub fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
         edge.stroke(1.5).dashed_if(is_down).path(whole),
     ];
     if is_down {
-        shapes.extend(cross_sign(Point::new(rect.right() - 4.0, body.y), 9.0, Ink::Bad));
+        shapes.extend(cross_symbol(Point::new(rect.right() - 4.0, body.y), 9.0, Ink::Bad));
     }
     (shapes, Rect::new(body.x, body.y + bow, body.w, body.h - bow))
 }
