@@ -212,10 +212,10 @@ fn publish_keyframes(playback: &Playback) {
     }
 }
 
-/// Writes a figure on the root element, for measurements. The frame time is in milliseconds.
-fn publish(name: &str, figure: impl Display) {
-    let (root, figure) = (gloo::utils::document_element(), figure.to_string());
-    if root.get_attribute(name).as_ref() != Some(&figure) {
-        let _ = root.set_attribute(name, &figure);
+/// Writes a metric on the root element, for measurements. The frame time is in milliseconds.
+fn publish(name: &str, metric: impl Display) {
+    let (root, metric) = (gloo::utils::document_element(), metric.to_string());
+    if root.get_attribute(name).as_ref() != Some(&metric) {
+        let _ = root.set_attribute(name, &metric);
     }
 }

@@ -23,7 +23,7 @@ pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
         MoreEntry::CopyPicture => spawn_local(copy_picture(context.clone())),
         MoreEntry::Svg => save(&format!("{id}.svg"), "image/svg+xml", &*file::svg(context)),
         MoreEntry::Png => spawn_local(save_png(context.clone(), format!("{id}.png"))),
-        MoreEntry::Figures => export::start(context, ExportFormat::Figures),
+        MoreEntry::Metrics => export::start(context, ExportFormat::Metrics),
         MoreEntry::Trace => export::start(context, ExportFormat::Trace),
         MoreEntry::Page => spawn_local(save_page(context.clone())),
     }

@@ -4,7 +4,7 @@ use super::back_bar::BackBar;
 use super::header::Header;
 use super::more;
 use super::presets::Presets;
-use crate::challenge::{ChallengePanel, WatchedFigure};
+use crate::challenge::{ChallengePanel, WatchedMetric};
 use crate::compare::Pair;
 use crate::components::button::button;
 use crate::components::focus::{focus_stage, recover_focus};
@@ -107,7 +107,7 @@ fn Stage() -> Html {
             <Presets />
             <LiveBar />
             <BackBar />
-            if context.read().is_challenge() { <WatchedFigure /> }
+            if context.read().is_challenge() { <WatchedMetric /> }
             if context.read().has_topic_bar() && has_picture { { topics::bar(playback.run(), &shown, &on_intent) } }
             if playback.is_comparing() {
                 <Pair />

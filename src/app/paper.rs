@@ -28,7 +28,7 @@ fn draw_now() {
     _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
 }
 
-/// Title, step and figures while the browser prints. `static/css/print.css` puts them around the picture.
+/// Title, step and metrics while the browser prints. `static/css/print.css` puts them around the picture.
 #[partitura_component::component]
 pub(super) fn Paper() -> Html {
     let is_printing = use_state_eq(|| false);

@@ -19,7 +19,7 @@ const PHONE: (f64, f64) = (390.0, 356.0);
 const PANEL_WIDTH: f64 = 300.0;
 const TOPICS_HEIGHT: f64 = 54.0;
 const ANSWERS_HEIGHT: f64 = 93.0;
-const FIGURE_HEIGHT: f64 = 23.0;
+const METRIC_HEIGHT: f64 = 23.0;
 
 /// The moment at which the lesson stands. `Err` if an article cannot show its view.
 pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
@@ -35,7 +35,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     );
     let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT)
         + taken(playback.is_asking() || playback.is_at_summary(), ANSWERS_HEIGHT)
-        + taken(playback.figure().is_some(), FIGURE_HEIGHT);
+        + taken(playback.metric().is_some(), METRIC_HEIGHT);
     let phone = (PHONE.0, PHONE.1 - beside);
     let picture = match (pictures.picture(phone), pictures.picture(desk)) {
         (Ok(small), Ok(large)) => html! {
@@ -53,7 +53,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     Ok(html! {
         <figure {class}>
             if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
-            <div class="caption">{ caption::line(playback, &shown.symptoms) }{ caption::figure(playback) }</div>
+            <div class="caption">{ caption::line(playback, &shown.symptoms) }{ caption::metric(playback) }</div>
             <div class="stage-frame">{ picture }</div>
         </figure>
     })

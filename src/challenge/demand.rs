@@ -62,7 +62,7 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
                 <summary><h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4></summary>
                 <p>
                     if let Some(verdict) = verdict {
-                        <b>{ &verdict.figure }</b>{ &verdict.rest }
+                        <b>{ &verdict.metric }</b>{ &verdict.rest }
                     } else {
                         { demand_terms(challenge, demand) }
                     }

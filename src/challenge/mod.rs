@@ -11,7 +11,7 @@ mod watched;
 
 pub use interview::note_on_board;
 pub use on_path::{board_address, use_design_on, watch_design};
-pub use watched::WatchedFigure;
+pub use watched::WatchedMetric;
 
 use crate::browser::bring_into_view;
 use crate::components::button::button;

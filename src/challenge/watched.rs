@@ -1,9 +1,9 @@
-//! *Watch it*: plays the run in which a demand fails, with its figure above the picture.
+//! *Watch it*: plays the run in which a demand fails, with its metric above the picture.
 
 use super::test::TestState;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_design::judge::{Replay, flaw_figure};
+use partitura_design::judge::{Replay, flaw_metric};
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;
@@ -35,7 +35,7 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
 /// The fault scenario that is watched, the demand that it breaks, and how much of its flaw there is at this moment. It
 /// also lets the run skip its waiting.
 #[partitura_component::component]
-pub fn WatchedFigure() -> Html {
+pub fn WatchedMetric() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
     let page = context.read();
     let run = page.playback.run();
@@ -66,8 +66,8 @@ pub fn WatchedFigure() -> Html {
     }
     .filter(|_| state.is_watched_from_path)
     .unwrap_or_else(|| end.text("End the trouble"));
-    let figure = replay.report.as_ref().map(|report| {
-        let (label, value) = flaw_figure(report, amount);
+    let metric = replay.report.as_ref().map(|report| {
+        let (label, value) = flaw_metric(report, amount);
         html! {
             <p>{ label }<strong class={classes!((amount > report.limit).then_some("is-over"))}>{ value }</strong></p>
         }
@@ -78,7 +78,7 @@ pub fn WatchedFigure() -> Html {
                 if let Some(demand) = &replay.demand { <p><b>{ format!("Not met: {demand}") }</b></p> }
                 <p>if replay.demand.is_some() { { &replay.title } } else { <b>{ &replay.title }</b> }{ end }</p>
             </div>
-            { figure }
+            { metric }
         </div>
     }
 }

@@ -70,7 +70,7 @@ pub fn Folded(FoldedProps { summary, inside }: &FoldedProps) -> Html {
     html! { <details {ontoggle}><summary>{ summary }</summary>if *is_open { { inside.emit(()) } }</details> }
 }
 
-/// Do, check and undo. The reason is left out, because the page has the figures and the link already.
+/// Do, check and undo. The reason is left out, because the page has the metrics and the link already.
 pub fn steps(instructions: &Instructions) -> Html {
     let block = |block: &Block| match block {
         Block::Text(text) => html! { <p>{ text }</p> },

@@ -1,7 +1,7 @@
-//! Two runs side by side, and the table of their figures.
+//! Two runs side by side, and the table of their metrics.
 
 mod pair;
 mod table;
 
 pub use pair::{Pair, SideStatus};
-pub use table::{ChosenFigures, ComparisonTable};
+pub use table::{ChosenMetrics, ComparisonTable};

@@ -11,7 +11,7 @@ use yewdux::{Store, use_store};
 
 /// The rows that the table shows.
 #[derive(Default, Clone, PartialEq, Store)]
-pub enum ChosenFigures {
+pub enum ChosenMetrics {
     #[default]
     Differing,
     /// The measures with these ids.
@@ -23,26 +23,26 @@ pub enum ChosenFigures {
 #[partitura_component::component]
 pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
-    let (chosen, dispatch) = use_store::<ChosenFigures>();
+    let (chosen, dispatch) = use_store::<ChosenMetrics>();
     let page = context.read();
     let mut table = Comparison::from_runs(page.run(Side::Left), page.run(Side::Right));
     // A print has this table also for a single run.
     let is_alone = !page.playback.is_comparing();
     table.keep_only(|row| match &*chosen {
-        ChosenFigures::Differing => is_alone || row.differs(),
-        ChosenFigures::Only(measures) => measures.iter().any(|id| id == row.id),
-        ChosenFigures::All => true,
+        ChosenMetrics::Differing => is_alone || row.differs(),
+        ChosenMetrics::Only(measures) => measures.iter().any(|id| id == row.id),
+        ChosenMetrics::All => true,
     });
-    let switch = |text, rows: ChosenFigures| {
+    let switch = |text, rows: ChosenMetrics| {
         button("ghost", "equal-figures")
             .on(dispatch.set_callback(move |_| rows.clone()))
             .text(text)
     };
     let switch = match *chosen {
-        ChosenFigures::Differing => switch("Show equal figures, too", ChosenFigures::All),
-        ChosenFigures::All => switch("Show only what differs", ChosenFigures::Differing),
-        ChosenFigures::Only(_) if table.groups.is_empty() => return Html::default(),
-        ChosenFigures::Only(_) => Html::default(),
+        ChosenMetrics::Differing => switch("Show equal figures, too", ChosenMetrics::All),
+        ChosenMetrics::All => switch("Show only what differs", ChosenMetrics::Differing),
+        ChosenMetrics::Only(_) if table.groups.is_empty() => return Html::default(),
+        ChosenMetrics::Only(_) => Html::default(),
     };
     html! {
         <section class="compared" aria-label="Comparison" data-screen-only="" data-testid="compared" tabindex="0">

@@ -1,4 +1,4 @@
-//! What all parts of the page share. A record, a process's state, a figure, a table and a band are each drawn by one
+//! What all parts of the page share. A record, a process's state, a metric, a table and a band are each drawn by one
 //! component here. Their styles are in `static/css/components.css` and `static/css/record-chip.css`.
 
 pub mod band;
@@ -6,12 +6,12 @@ pub mod button;
 pub mod code_block;
 pub mod data_table;
 pub mod dialog;
-pub mod figure;
 pub mod file_button;
 pub mod focus;
 pub mod form;
 pub mod icon;
 pub mod menu;
+pub mod metric;
 pub mod process_badge;
 pub mod record_chip;
 pub mod shapes;

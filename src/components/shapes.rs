@@ -23,7 +23,7 @@ fn colour(ink: Ink) -> AttrValue {
 
 fn shape(shape: &Shape) -> Html {
     match shape {
-        Shape::Figure(outline, paint) => figure(outline, paint),
+        Shape::Figure(outline, paint) => metric(outline, paint),
         Shape::Text(label) => {
             html! {
                 <text
@@ -51,7 +51,7 @@ fn shape(shape: &Shape) -> Html {
     }
 }
 
-fn figure(outline: &Outline, paint: &Paint) -> Html {
+fn metric(outline: &Outline, paint: &Paint) -> Html {
     let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
     let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
     let (dashes, opacity, ends) = (

@@ -1,8 +1,8 @@
-//! The line above the picture: what is happening, the figure of the step, and what a change will lead to.
+//! The line above the picture: what is happening, the metric of the step, and what a change will lead to.
 
 use crate::components::button::button;
-use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
 use partitura_run::Side;
@@ -28,20 +28,20 @@ pub fn time_symbol(playback: &Playback) -> Html {
     }
 }
 
-/// The line and the figure. They are drawn in the turn of the picture, so that all three show the same moment.
+/// The line and the metric. They are drawn in the turn of the picture, so that all three show the same moment.
 #[partitura_component::component]
-fn LineAndFigure() -> Html {
+fn LineAndMetric() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let playback = &context.read().playback;
-    let words = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ figure(playback) }</> };
+    let words = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ metric(playback) }</> };
     use_unless_seeking(playback, words)
 }
 
-pub fn figure(playback: &Playback) -> Html {
+pub fn metric(playback: &Playback) -> Html {
     html! {
-        if let Some((name, value)) = playback.figure() {
+        if let Some((name, value)) = playback.metric() {
             <p class="step-figure" data-testid="figure">
-                <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />
+                <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} />
             </p>
         }
     }
@@ -78,7 +78,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     };
     html! {
         <div class="caption">
-            <LineAndFigure />
+            <LineAndMetric />
             if let Some(ahead) = ahead {
                 <p class="ahead" data-screen-only="" data-testid="ahead">
                     { ahead }

@@ -55,8 +55,8 @@ fn topics(topics: &[ExternalTopicReport]) -> Html {
         };
         TableRow::new([
             TableCell::heading(own.topic.clone()),
-            fault(own.figures.outcomes.lost),
-            fault(own.figures.outcomes.stored_twice),
+            fault(own.metrics.outcomes.lost),
+            fault(own.metrics.outcomes.stored_twice),
         ])
     };
     let rows: Vec<_> = topics.iter().map(row).collect();

@@ -1,7 +1,7 @@
 //! The bar above the run of a question. It says what to look for, and leads back.
 
 use super::parts::prose;
-use crate::compare::ChosenFigures;
+use crate::compare::ChosenMetrics;
 use crate::site::use_first_focus;
 use partitura_lesson::practice::{InterviewQuestion, PracticePage, PracticeSection};
 use yew::prelude::*;
@@ -13,21 +13,21 @@ pub struct ProofBarProps {
     pub way_back: PracticePage,
 }
 
-/// The table of two runs has only the figures that the answer is about, until *All figures* is pressed.
+/// The table of two runs has only the metrics that the answer is about, until *All figures* is pressed.
 #[partitura_component::component]
 pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());
     let shows_all = use_state(|| false);
     let measures = question.compared_measures();
     let has_few = measures.is_some() && !*shows_all;
-    let chosen = use_dispatch::<ChosenFigures>();
+    let chosen = use_dispatch::<ChosenMetrics>();
     let rows = measures
         .clone()
         .filter(|_| has_few)
-        .map_or(ChosenFigures::All, ChosenFigures::Only);
+        .map_or(ChosenMetrics::All, ChosenMetrics::Only);
     use_effect_with(rows, move |rows| {
         chosen.set(rows.clone());
-        move || chosen.set(ChosenFigures::Differing)
+        move || chosen.set(ChosenMetrics::Differing)
     });
     let back = match way_back.section() {
         PracticeSection::Practice => "Back to the question",

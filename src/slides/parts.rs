@@ -2,8 +2,8 @@
 
 use super::Msg;
 use crate::components::button::button;
-use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::Icon;
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{control, text};
@@ -36,9 +36,9 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
 
 /// The number. A click shows another one, unless the step has chosen it.
 pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
-    let figure = button("step-figure", "figure").disabled(is_fixed);
-    let figure = figure.on(on.reform(|_| Msg::NextNumber));
-    figure.html(html! { <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} /> })
+    let metric = button("step-figure", "figure").disabled(is_fixed);
+    let metric = metric.on(on.reform(|_| Msg::NextNumber));
+    metric.html(html! { <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} /> })
 }
 
 /// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.

@@ -2,7 +2,7 @@
 
 use super::{Msg, SlidesState, parts, steps, update};
 use crate::browser::home;
-use crate::challenge::WatchedFigure;
+use crate::challenge::WatchedMetric;
 use crate::compare::SideStatus;
 use crate::components::button::button;
 use crate::components::topics;
@@ -28,7 +28,7 @@ pub fn Slide() -> Html {
         let (name, value) = number::chosen(run, state.turns);
         parts::number((&name, value), false, &on)
     };
-    // The run of a verdict has its own figure.
+    // The run of a verdict has its own metric.
     let is_watched = page.is_challenge() && !playback.run().plan().actions.is_empty();
     let lag_matters = shown.details.has(Detail::Lag) && !is_watched;
     let one_run = |(side, run): (Side, &Run)| {
@@ -42,8 +42,8 @@ pub fn Slide() -> Html {
             None => html! {
                 <>
                     { parts::caption(playback, &shown.symptoms) }
-                    if let Some(figure) = playback.figure() {
-                        { parts::number(figure, true, &on) }
+                    if let Some(metric) = playback.metric() {
+                        { parts::number(metric, true, &on) }
                     } else if lag_matters {
                         { chosen(run) }
                     }
@@ -60,7 +60,7 @@ pub fn Slide() -> Html {
     html! {
         <main class="slide" data-testid="slide">
             <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
-            if page.is_challenge() { <WatchedFigure /> }
+            if page.is_challenge() { <WatchedMetric /> }
             if page.has_topic_bar() { { topics::bar(playback.run(), &shown, &context.on_intent()) } }
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }

@@ -3,8 +3,8 @@
 use super::{Playhead, RunDetailsButton, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
-use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::transport::play;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -185,12 +185,12 @@ fn scrubber(props: &AxisProps) -> Html {
     }
 }
 
-fn head(figures: &TimelineScene, tools: Html) -> Html {
+fn head(metrics: &TimelineScene, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
         html! {
             <>
                 <span {class} aria-hidden="true"></span>
-                <Figure form={FigureForm::NameFirst} {name} {value} mono=true />
+                <Metric form={MetricForm::NameFirst} {name} {value} mono=true />
             </>
         }
     };
@@ -198,25 +198,25 @@ fn head(figures: &TimelineScene, tools: Html) -> Html {
         <div class="timeline-head">
             <h2>{ "Timeline" }</h2>
             { tools }
-            <p class="ticker mono" title={figures.last_event.clone()}>{ figures.last_event.clone() }</p>
+            <p class="ticker mono" title={metrics.last_event.clone()}>{ metrics.last_event.clone() }</p>
             <p class="legend">
-                { curve("key area", "throughput ", grouped(figures.per_second) + "/s") }
-                { curve("key line", "lag ", grouped(figures.lag)) }
-                if figures.beside.is_some() {
+                { curve("key area", "throughput ", grouped(metrics.per_second) + "/s") }
+                { curve("key line", "lag ", grouped(metrics.lag)) }
+                if metrics.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }
             </p>
             <RunDetailsButton />
             <p class="identity mono">
-                <span>{ "seed " }<b data-testid="seed">{ figures.seed }</b></span>
+                <span>{ "seed " }<b data-testid="seed">{ metrics.seed }</b></span>
                 <span>
-                    <Figure form={FigureForm::ValueFirst} value={figures.events} name="events" value_id="events" />
+                    <Metric form={MetricForm::ValueFirst} value={metrics.events} name="events" value_id="events" />
                 </span>
                 <b
                     data-testid="digest"
                     title="Digest of all events: the same number means the same run"
                 >
-                    { format!("{:016x}", figures.digest) }
+                    { format!("{:016x}", metrics.digest) }
                 </b>
             </p>
         </div>

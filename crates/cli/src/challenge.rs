@@ -189,7 +189,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
 
 fn as_json(examination: &Examination, plan: &Plan) -> Value {
     let result = |title: &str, verdict: &DemandVerdict| {
-        let figures = verdict.amounts.iter().map(|(flaw, amount)| {
+        let metrics = verdict.amounts.iter().map(|(flaw, amount)| {
             let seconds = || format_seconds(*amount).parse().unwrap_or_default();
             (
                 flaw.name().to_owned(),
@@ -202,7 +202,7 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
             "sentence": verdict.sentence(),
             "runs": verdict.runs,
             "failed_runs": verdict.failed_runs,
-            "figures": Value::Object(figures.collect()),
+            "figures": Value::Object(metrics.collect()),
             "watch": watch_link(verdict, plan),
         })
     };

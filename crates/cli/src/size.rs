@@ -112,15 +112,15 @@ fn play(size: &ClusterSize) -> (String, Option<String>) {
 }
 
 fn to_text(size: &ClusterSize, is_whiteboard: bool) -> String {
-    let figures = size
-        .figures()
+    let metrics = size
+        .metrics()
         .map(|one| format!("  {:<19}{}, {}", one.name, one.value, one.detail));
     let inputs = SizingInput::ALL.iter();
     let inputs = inputs.map(|input| format!("  {:<24}{}", input.label, four_digits_rounded(input.get(&size.inputs))));
     let (summary, link) = play(size);
     let parts = [
         size.verdict(),
-        figures.join("\n"),
+        metrics.join("\n"),
         section("What fills the brokers", size.broker_bars().iter().map(bar)),
         section("Inputs", inputs),
         if is_whiteboard {

@@ -27,9 +27,9 @@ fn a_link_has_the_digest_of_the_page() {
     }
 }
 
-/// The browser tests expect the same figures in the view Log.
+/// The browser tests expect the same metrics in the view Log.
 #[test]
-fn a_link_has_the_figures_of_the_page() {
+fn a_link_has_the_metrics_of_the_page() {
     let cases: Vec<Value> = serde_json::from_str(include_str!("log_figures.json")).unwrap();
     for case in cases {
         let run = summary(&[case["link"].as_str().unwrap()]);

@@ -38,7 +38,7 @@ fn it_prints_what_the_page_says() {
     for text in [&exact, &rough] {
         assert!(text.starts_with(&size.verdict()), "{text}");
         assert!(
-            size.figures()
+            size.metrics()
                 .iter()
                 .all(|one| has(text, &one.value) && has(text, &one.detail)),
             "{text}"

@@ -41,7 +41,7 @@ pub struct Label {
     pub align: Align,
     /// In bold, which is wider.
     pub strong: bool,
-    /// In the fixed-width font, for figures and settings.
+    /// In the fixed-width font, for metrics and settings.
     pub mono: bool,
 }
 

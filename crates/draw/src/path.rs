@@ -39,7 +39,7 @@ impl PathData {
     }
 
     /// Lines through points that are given in units of `size` around the centre.
-    pub fn figure(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
+    pub fn metric(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
         let place = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
         Self::lines(&points.iter().map(place).collect::<Vec<_>>())
     }

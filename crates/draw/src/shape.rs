@@ -3,7 +3,7 @@
 use crate::{Ink, Label, Paint, Point, Rect};
 use std::rc::Rc;
 
-/// The form of a figure.
+/// The form of a metric.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Outline {
     /// With the radius of its corners.

@@ -69,7 +69,7 @@ impl Writer {
     fn shape(&mut self, shape: &Shape) {
         match shape {
             Shape::Figure(Outline::Path(d), _) if d.is_empty() => {}
-            Shape::Figure(outline, paint) => self.figure(outline, paint),
+            Shape::Figure(outline, paint) => self.metric(outline, paint),
             Shape::Text(label) => {
                 self.svg += "<text";
                 self.lengths(&[("x", label.at.x), ("y", label.at.y), ("font-size", label.size)]);
@@ -101,7 +101,7 @@ impl Writer {
         let _ = write!(self.svg, ">{}</text>", escaped(text));
     }
 
-    fn figure(&mut self, outline: &Outline, paint: &Paint) {
+    fn metric(&mut self, outline: &Outline, paint: &Paint) {
         match outline {
             Outline::Rect(rect, corner) => {
                 self.svg += "<rect";

@@ -1,13 +1,13 @@
-//! What a planned change of the leader loses with `acks=1`. `measured/clean-stop.sh` has the figures of an idle
+//! What a planned change of the leader loses with `acks=1`. `measured/clean-stop.sh` has the metrics of an idle
 //! machine, and `measured/client_faults.json` those of a busy one.
 
-use crate::played::{figure, play};
+use crate::played::{metric, play};
 
 /// The records that each of 45 runs loses. Each run has its action at another moment.
 fn losses(settings: &[(&str, &str)], before: &[(u64, &str)], action: &str) -> Vec<u64> {
     let run = |seed: u64| {
         let actions = [before, &[(2_000 + 7 * seed, action)]].concat();
-        figure(&play(seed, settings, &actions, 3_500), "lost")
+        metric(&play(seed, settings, &actions, 3_500), "lost")
     };
     (0..45).map(run).collect()
 }

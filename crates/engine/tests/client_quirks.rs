@@ -2,7 +2,7 @@
 //!
 //! `UPDATE=1 cargo test -p partitura-engine-tests --test all client_quirks` writes the handbook's tables of them.
 
-use crate::played::{figure, play, setup};
+use crate::played::{metric, play, setup};
 use partitura_engine::client::defaults::ClientLibrary;
 use partitura_engine::setup::{Setting, notes, validate};
 use partitura_engine::sim::World;
@@ -90,8 +90,8 @@ fn played(story: &Value) -> World {
 fn ending(world: &World) -> Ending {
     let committed = world.first().view().partitions.into_iter().map(|row| row.committed);
     Ending::new(
-        figure(world, "effects"),
-        figure(world, "redelivered") > 0,
+        metric(world, "effects"),
+        metric(world, "redelivered") > 0,
         committed.collect(),
     )
 }
@@ -130,14 +130,14 @@ fn no_record_is_polled_between_the_last_automatic_commit_and_the_join() {
     ];
     let world = play(1, &settings, &[(10_000, "consumers:2")], 60_000);
     assert_eq!(
-        ["group_members", "redelivered"].map(|name| figure(&world, name)),
+        ["group_members", "redelivered"].map(|name| metric(&world, name)),
         [2, 0]
     );
 }
 
 #[test]
 fn kafka_go_writes_one_record_a_second() {
-    let acknowledged = |settings: &[(&str, &str)]| figure(&play(1, settings, &[], 31_000), "acknowledged");
+    let acknowledged = |settings: &[(&str, &str)]| metric(&play(1, settings, &[], 31_000), "acknowledged");
     let kafka_go = ("producer.client", "kafka-go");
     assert!((27..=30).contains(&acknowledged(&[kafka_go])));
     // The real one wrote 9.8 a second with a batch timeout of 100 ms.

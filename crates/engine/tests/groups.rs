@@ -88,7 +88,7 @@ fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
 }
 
 #[test]
-fn a_further_group_does_not_affect_the_figures_of_the_main_group() {
+fn a_further_group_does_not_affect_the_metrics_of_the_main_group() {
     let alone = play(&setup(1), &[(4_000_000, "rate:0")], 8_000_000);
     let mut setup = setup(1);
     Setting::named("more.groups")
@@ -96,7 +96,7 @@ fn a_further_group_does_not_affect_the_figures_of_the_main_group() {
         .apply("billing:2", &mut setup)
         .unwrap();
     let beside = play(&setup, &[(4_000_000, "rate:0")], 8_000_000);
-    let figures = |world: &World| {
+    let metrics = |world: &World| {
         let reads = world.first().reads();
         (
             reads.processed,
@@ -104,7 +104,7 @@ fn a_further_group_does_not_affect_the_figures_of_the_main_group() {
             world.first().view().group.generation,
         )
     };
-    assert_eq!(figures(&alone), figures(&beside));
+    assert_eq!(metrics(&alone), metrics(&beside));
 }
 
 #[test]

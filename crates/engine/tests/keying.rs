@@ -272,7 +272,7 @@ fn the_merge_step_puts_salted_records_back_in_order() {
     world.run_until(5 * SECOND);
     finish(&mut world);
     assert!(world.first().reads().out_of_order > 0, "salting breaks the order");
-    let merge = world.first().reads().merge_figures(world.now()).unwrap();
+    let merge = world.first().reads().merge_metrics(world.now()).unwrap();
     assert!(merge.most_held > 0 && merge.longest_delay_us > 0);
     assert_eq!(merge.released, world.first().reads().processed);
     assert_eq!((merge.held, merge.out_of_order, merge.given_up), (0, 0, 0));
@@ -304,9 +304,9 @@ fn the_merge_step_does_not_wait_for_records_that_send_rejected() {
     world.command(&partitura_engine::setup::parse_action("resume:b1").unwrap());
     world.run_until(15 * SECOND);
     finish(&mut world);
-    let figures = world.first().reads().merge_figures(world.now()).unwrap();
-    assert!(world.first().writes().failed > 0 && figures.given_up > 0, "{figures:?}");
-    assert_eq!(figures.held, 0, "it knows what will never come: {figures:?}");
+    let metrics = world.first().reads().merge_metrics(world.now()).unwrap();
+    assert!(world.first().writes().failed > 0 && metrics.given_up > 0, "{metrics:?}");
+    assert_eq!(metrics.held, 0, "it knows what will never come: {metrics:?}");
 }
 
 prop_compose! {
@@ -361,7 +361,7 @@ proptest! {
                 prop_assert!(shard.parse::<u32>().unwrap() < shards, "{}", key);
             }
         }
-        let figures = world.first().reads().merge_figures(world.now()).unwrap();
-        prop_assert_eq!([figures.held, figures.out_of_order, figures.released], [0, 0, sum]);
+        let metrics = world.first().reads().merge_metrics(world.now()).unwrap();
+        prop_assert_eq!([metrics.held, metrics.out_of_order, metrics.released], [0, 0, sum]);
     }
 }

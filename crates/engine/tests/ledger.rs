@@ -45,14 +45,14 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
         );
         world.command(&Command::Rate(0));
         world.run_until(6_000_000);
-        let figures = world.first().ledger();
-        assert!(figures.sent > 500);
-        assert_eq!(figures.acknowledged, figures.sent, "{acks:?}");
+        let metrics = world.first().ledger();
+        assert!(metrics.sent > 500);
+        assert_eq!(metrics.acknowledged, metrics.sent, "{acks:?}");
         let rest = (
-            figures.outcomes.refused,
-            figures.retried,
-            figures.outcomes.stored_twice,
-            figures.outcomes.lost,
+            metrics.outcomes.refused,
+            metrics.retried,
+            metrics.outcomes.stored_twice,
+            metrics.outcomes.lost,
         );
         assert_eq!(rest, (0, 0, 0, 0), "{acks:?}");
     }
@@ -94,10 +94,10 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
     world.run_until(4_400_000);
     assert_eq!(world.first().ledger().outcomes.lost, 0, "nobody else leads yet");
     world.run_until(30_000_000);
-    let figures = world.first().ledger();
-    assert!(figures.outcomes.lost > 20, "{figures:?}");
+    let metrics = world.first().ledger();
+    assert!(metrics.outcomes.lost > 20, "{metrics:?}");
     let lost = world.first().ledger_lines(LedgerColumn::Lost, 1_000);
-    assert_eq!(lost.len() as u64, figures.outcomes.lost);
+    assert_eq!(lost.len() as u64, metrics.outcomes.lost);
     for line in lost {
         assert_eq!(line.offset, None);
         let election = world.trace().get(line.event).expect("it is kept");
@@ -125,11 +125,11 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
         setup.commands[1].0 = 6_000_000;
         let mut world = World::new(&setup);
         world.run_until(20_000_000);
-        let figures = world.first().ledger();
-        assert!(figures.retried > 0, "{figures:?}");
-        assert_eq!(figures.outcomes.stored_twice > 0, duplicates, "{figures:?}");
+        let metrics = world.first().ledger();
+        assert!(metrics.retried > 0, "{metrics:?}");
+        assert_eq!(metrics.outcomes.stored_twice > 0, duplicates, "{metrics:?}");
         let lines = world.first().ledger_lines(LedgerColumn::StoredTwice, 10_000);
-        assert_eq!(lines.len() as u64, figures.outcomes.stored_twice);
-        assert_eq!((figures.outcomes.lost, figures.acknowledged), (0, figures.sent));
+        assert_eq!(lines.len() as u64, metrics.outcomes.stored_twice);
+        assert_eq!((metrics.outcomes.lost, metrics.acknowledged), (0, metrics.sent));
     }
 }

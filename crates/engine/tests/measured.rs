@@ -24,12 +24,12 @@ fn is_near(told: &Told, run: &str, within_s: f64) {
 }
 
 fn nothing_is_lost(told: &Told) {
-    let figures = (
+    let metrics = (
         told.ledger.outcomes.lost,
         told.ledger.outcomes.stored_twice,
         told.ledger.outcomes.refused,
     );
-    assert_eq!(figures, (0, 0, 0), "lost, duplicated, refused");
+    assert_eq!(metrics, (0, 0, 0), "lost, duplicated, refused");
     assert_eq!(told.ledger.acknowledged, told.ledger.sent);
 }
 

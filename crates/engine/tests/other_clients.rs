@@ -1,7 +1,7 @@
 //! Producers and consumers with the defaults of other libraries, beside what the libraries did on a real cluster
 //! (`measured/client_faults.json`, and the table of consumers in `docs/handbook/clients.md`).
 
-use crate::played::{figure, play};
+use crate::played::{metric, play};
 use partitura_engine::client::defaults::ClientLibrary;
 use partitura_engine::sim::World;
 use serde_json::Value;
@@ -35,15 +35,15 @@ fn a_lost_answer_is_stored_twice_by_the_same_libraries() {
     for client in libraries() {
         let world = producing(client, &[("request.timeout.ms", "1000")], &lost_answer, 12_000);
         let real = seen("answer_lost", client, "duplicates").0 > 0.0;
-        assert_eq!(figure(&world, "duplicated") > 0, real, "{client}");
-        assert_eq!(figure(&world, "failed"), 0, "{client}");
+        assert_eq!(metric(&world, "duplicated") > 0, real, "{client}");
+        assert_eq!(metric(&world, "failed"), 0, "{client}");
     }
 }
 
 #[test]
 fn a_killed_leader_makes_about_as_many_records_fail() {
     for client in libraries() {
-        let failed = figure(&producing(client, &[], &[(3_000, "crash:b1")], 30_000), "failed") as f64;
+        let failed = metric(&producing(client, &[], &[(3_000, "crash:b1")], 30_000), "failed") as f64;
         let (least, most) = seen("leader_killed", client, "errors");
         assert!(
             (0.8 * least..=1.2 * most).contains(&failed),
@@ -62,7 +62,7 @@ fn a_clean_stop_on_a_busy_machine_loses_records_of_the_same_libraries() {
             12_000,
         );
         let real = seen("leader_stopped_cleanly", client, "lost").0 > 0.0;
-        assert_eq!(figure(&world, "lost") > 0, real, "{client}");
+        assert_eq!(metric(&world, "lost") > 0, real, "{client}");
     }
 }
 
@@ -71,7 +71,7 @@ fn a_silent_leader_stops_the_writes_for_about_as_long() {
     // The real aiokafka tries the silent broker again, and kafka-go waits for no answer.
     for client in libraries().filter(|client| !["aiokafka", "kafka-go"].contains(client)) {
         let world = producing(client, &[], &[(3_000, "pause:b1")], 320_000);
-        let waited = figure(&world, "longest_ack_ms") as f64 / 1e3;
+        let waited = metric(&world, "longest_ack_ms") as f64 / 1e3;
         let (least, most) = seen("leader_silent", client, "longest_stall_s");
         assert!(
             (0.8 * least..=1.2 * most).contains(&waited),
@@ -83,7 +83,7 @@ fn a_silent_leader_stops_the_writes_for_about_as_long() {
 #[test]
 fn a_setting_beside_the_library_wins() {
     let world = producing("sarama", &[("retries", "200")], &[(3_000, "crash:b1")], 30_000);
-    assert_eq!(figure(&world, "failed"), 0);
+    assert_eq!(metric(&world, "failed"), 0);
 }
 
 fn consuming(client: &str, settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) -> World {
@@ -115,7 +115,7 @@ fn skipping_after_an_unclean_election(leave: (u64, &str), come_back: &str) -> Ve
         ("session.timeout.ms", "60000"),
         ("start.producers.ms", "3000"),
     ];
-    let processed = |client| figure(&consuming(client, &settings, &actions, 25_000), "processed");
+    let processed = |client| metric(&consuming(client, &settings, &actions, 25_000), "processed");
     let all = processed("java");
     libraries().filter(|client| processed(client) + 30 < all).collect()
 }
@@ -137,7 +137,7 @@ fn seven_libraries_skip_new_records_if_they_are_stopped_during_the_election() {
 fn two_libraries_read_what_was_there_before_them() {
     let old_records = |client: &&str| {
         let world = consuming(client, &[("start.consumers.ms", "4000")], &[(3_000, "rate:0")], 9_000);
-        figure(&world, "processed") > 0
+        metric(&world, "processed") > 0
     };
     assert_eq!(
         libraries().filter(old_records).collect::<Vec<_>>(),
@@ -148,7 +148,7 @@ fn two_libraries_read_what_was_there_before_them() {
 #[test]
 fn three_libraries_hide_aborted_records() {
     let aborting = [("transactional.id", "shop"), ("transaction.abort.percent", "100")];
-    let hides = |client: &&str| figure(&consuming(client, &aborting, &[], 9_000), "processed") == 0;
+    let hides = |client: &&str| metric(&consuming(client, &aborting, &[], 9_000), "processed") == 0;
     assert_eq!(
         libraries().filter(hides).collect::<Vec<_>>(),
         ["confluent-kafka", "kafkajs", "platformatic"]
@@ -163,5 +163,5 @@ fn one_record_for_each_poll_does_not_slow_a_consumer_whose_work_takes_no_time() 
         ("rate", "100"),
     ];
     let world = consuming("confluent-kafka", &settings, &[(3_000, "rate:0")], 6_000);
-    assert_eq!(figure(&world, "processed"), figure(&world, "sent"));
+    assert_eq!(metric(&world, "processed"), metric(&world, "sent"));
 }

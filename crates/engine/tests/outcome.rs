@@ -1,4 +1,4 @@
-//! The outcome of a run. Each figure has a run in which it is above zero, and all figures must add up.
+//! The outcome of a run. Each metric has a run in which it is above zero, and all metrics must add up.
 
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
 use partitura_engine::base::{ErrorCode, Micros, NodeId};

@@ -82,7 +82,7 @@ pub(crate) struct Stored {
     pub(crate) timestamp: Timestamp,
 }
 
-/// A figure of the first topic and group.
-pub(crate) fn figure(world: &World, name: &str) -> u64 {
+/// A metric of the first topic and group.
+pub(crate) fn metric(world: &World, name: &str) -> u64 {
     Measure::named(name).unwrap().read(world.first(), None, None)
 }

@@ -1,7 +1,7 @@
 //! The built-in applications, when their user loses a permission or a password. The test `stories` compares the clients
 //! with recordings.
 
-use crate::played::{figure, play};
+use crate::played::{metric, play};
 use partitura_engine::base::{ErrorCode, NodeId};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, FatalError, Permission};
@@ -42,7 +42,7 @@ fn exceptions(world: &World) -> Vec<(u64, NodeId, Permission)> {
 }
 
 fn has_caught_up(world: &World) -> bool {
-    figure(world, "effects") + 2 >= figure(world, "acknowledged")
+    metric(world, "effects") + 2 >= metric(world, "acknowledged")
 }
 
 fn fatal_errors(world: &World) -> Vec<FatalError> {
@@ -75,14 +75,14 @@ fn a_classic_consumer_notices_the_loss_of_its_group_when_its_session_is_over() {
     let (second, _, permission) = exceptions(&world)[0];
     assert!((51..=58).contains(&second), "{second}");
     assert_eq!(permission.resource_type, ResourceType::Group);
-    assert!(has_caught_up(&world) && figure(&world, "redelivered") > 150);
+    assert!(has_caught_up(&world) && metric(&world, "redelivered") > 150);
 }
 
 #[test]
 fn a_commit_of_the_application_throws_at_once() {
     let world = without(GROUP, 5, &[]);
     assert_eq!(exceptions(&world)[0].0, 10);
-    assert!(has_caught_up(&world) && figure(&world, "redelivered") == 0);
+    assert!(has_caught_up(&world) && metric(&world, "redelivered") == 0);
 }
 
 #[test]
@@ -103,13 +103,13 @@ fn the_loss_of_the_group_ends_a_member_of_the_consumer_protocol() {
 #[test]
 fn each_record_without_write_fails_or_is_lost() {
     let world = without(WRITE, 5, &[]);
-    assert!((18..=22).contains(&figure(&world, "failed")) && figure(&world, "lost") == 0);
-    assert!(figure(&world, "acknowledged") > 60);
+    assert!((18..=22).contains(&metric(&world, "failed")) && metric(&world, "lost") == 0);
+    assert!(metric(&world, "acknowledged") > 60);
 
     let describe = (1_000, "add-acl:orders-producer:operation=Describe,topic=orders");
     let (remove, add) = (format!("remove-acl:{WRITE}"), format!("add-acl:{WRITE}"));
     let world = secured(&[("acks", "0")], &[describe, (10_000, &remove), (15_000, &add)], 25_000);
-    assert!((18..=22).contains(&figure(&world, "lost")) && figure(&world, "failed") == 0);
+    assert!((18..=22).contains(&metric(&world, "lost")) && metric(&world, "failed") == 0);
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn an_application_with_transactions_continues_when_its_right_is_back() {
     for acl in [acl, WRITE] {
         let world = without(acl, 5, &[("transactional.id", "pay")]);
         assert!(!exceptions(&world).is_empty(), "{acl}");
-        assert!(figure(&world, "acknowledged") > 60, "{acl}");
+        assert!(metric(&world, "acknowledged") > 60, "{acl}");
     }
 }
 
@@ -126,7 +126,7 @@ fn an_application_with_transactions_continues_when_its_right_is_back() {
 fn an_idempotent_producer_that_is_refused_at_its_first_authenticate_never_writes() {
     let written = |idempotence, action| {
         let settings = [("credentials", "wrong-password"), ("enable.idempotence", idempotence)];
-        figure(&secured(&settings, &[(8_000, action)], 20_000), "acknowledged")
+        metric(&secured(&settings, &[(8_000, action)], 20_000), "acknowledged")
     };
     let password = "alter-configs:users/orders-producer:SCRAM-SHA-256=wrong";
     assert_eq!(written("true", password), 0);

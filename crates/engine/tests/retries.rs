@@ -1,4 +1,4 @@
-//! Retries as Spring for Apache Kafka makes them, and copies that cannot be written. The figures are those of
+//! Retries as Spring for Apache Kafka makes them, and copies that cannot be written. The metrics are those of
 //! spring-kafka 4.2.1 on Kafka 4.4.0.
 
 use partitura_engine::base::Micros;
@@ -40,7 +40,7 @@ fn run(words: &str, until_s: Micros) -> World {
     world
 }
 
-fn figures<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
+fn metrics<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
     names.map(|name| Measure::named(name).unwrap().read(world.first(), None, None))
 }
 
@@ -64,7 +64,7 @@ fn springs_default_makes_ten_attempts_in_about_five_seconds_and_commits_the_reco
     assert_eq!(attempts.len(), 10);
     assert!((4 * SECOND..6 * SECOND).contains(&(attempts[9].0 - attempts[0].0)));
     let [sent, processed, skipped, dead, lag] =
-        figures(&world, ["sent", "processed", "skipped", "dead_letters", "lag"]);
+        metrics(&world, ["sent", "processed", "skipped", "dead_letters", "lag"]);
     assert_eq!((processed + 1, skipped, dead, lag), (sent, 1, 0, 0));
 }
 
@@ -78,7 +78,7 @@ fn only_the_longest_wait_counts_against_the_poll_interval_if_the_consumer_seeks_
         45,
     );
     assert_eq!(
-        figures(&world, ["failed_attempts", "dead_letters", "effects_repeated"]),
+        metrics(&world, ["failed_attempts", "dead_letters", "effects_repeated"]),
         [6, 1, 0]
     );
     assert_eq!(count(&world, is_lost), 0);
@@ -87,7 +87,7 @@ fn only_the_longest_wait_counts_against_the_poll_interval_if_the_consumer_seeks_
         &format!("{waits} poison=offset:1:3 own.keys=a,b,c,d,e,f failure.policy=in-place"),
         45,
     );
-    assert!(figures(&world, ["dead_letters"])[0] > 1 && count(&world, is_lost) > 0);
+    assert!(metrics(&world, ["dead_letters"])[0] > 1 && count(&world, is_lost) > 0);
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn a_wait_above_the_poll_interval_repeats_nothing_because_the_commit_comes_first
         45,
     );
     assert!(count(&world, |fact| matches!(fact, Fact::PartitionLost { .. })) > 0);
-    assert_eq!(figures(&world, ["dead_letters", "effects_repeated", "lag"]), [1, 0, 0]);
+    assert_eq!(metrics(&world, ["dead_letters", "effects_repeated", "lag"]), [1, 0, 0]);
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn the_wait_of_a_consumer_that_seeks_back_holds_up_its_other_partitions() {
         .since(0)
         .filter(|event| (from_us + 1..from_us + 8 * SECOND).contains(&event.at));
     assert!(!meanwhile.any(|event| matches!(event.fact, Fact::RecordProcessed { .. })));
-    assert_eq!(figures(&world, ["dead_letters", "out_of_order"]), [1, 0]);
+    assert_eq!(metrics(&world, ["dead_letters", "out_of_order"]), [1, 0]);
 }
 
 #[test]
@@ -135,13 +135,13 @@ fn a_copy_that_is_too_large_stops_its_partition_and_nothing_overtakes_it() {
     ] {
         let words = format!("start.consumers.ms=5000 retry.delays.ms=100 {limit}");
         let world = run(&words, 15);
-        let [sent, lag, failed] = figures(&world, ["sent", "lag", "failed_copies"]);
+        let [sent, lag, failed] = metrics(&world, ["sent", "lag", "failed_copies"]);
         assert!(lag == sent - 3 && failed > 3, "{limit}: {lag} {failed}");
         let names = ["processed", "skipped", "dead_letters", "in_retry", "blocked_by_copy"];
-        assert_eq!(figures(&world, names), [3, 0, 0, 0, 1], "{limit}");
+        assert_eq!(metrics(&world, names), [3, 0, 0, 0, 1], "{limit}");
 
         let mended = run(&format!("{words} 15@poison:none"), 20);
-        assert_eq!(figures(&mended, names), [sent, 0, 0, 0, 0], "{limit}");
+        assert_eq!(metrics(&mended, names), [sent, 0, 0, 0, 0], "{limit}");
     }
 }
 
@@ -152,7 +152,7 @@ fn a_dead_letter_that_is_too_large_stops_the_retry_topic() {
         15,
     );
     let names = ["lag", "in_retry", "dead_letters", "blocked_by_copy"];
-    assert_eq!(figures(&world, names), [0, 1, 0, 1]);
+    assert_eq!(metrics(&world, names), [0, 1, 0, 1]);
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn larger_limits_for_the_copies_let_a_large_record_through() {
     ] {
         let world = run(&format!("{large} {limits}"), 10);
         assert_eq!(
-            figures(&world, ["dead_letters", "blocked_by_copy"]),
+            metrics(&world, ["dead_letters", "blocked_by_copy"]),
             [dead, 1 - dead],
             "{limits}"
         );
@@ -185,7 +185,7 @@ fn without_a_dead_letter_topic_the_attempts_start_again() {
     );
     let numbers: Vec<u32> = attempts(&world).into_iter().map(|(_, number)| number).collect();
     assert_eq!(numbers[..6], [1, 2, 1, 2, 1, 2]);
-    assert_eq!(figures(&world, ["processed", "skipped", "blocked_by_copy"]), [3, 0, 1]);
+    assert_eq!(metrics(&world, ["processed", "skipped", "blocked_by_copy"]), [3, 0, 1]);
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn tiered(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) -> 
     play(1, &[&TIERED[..], settings].concat(), actions, until_ms)
 }
 
-fn figure(world: &World, name: &str) -> u64 {
+fn metric(world: &World, name: &str) -> u64 {
     let partition = ["log_start", "local_start", "log_end", "leader"].contains(&name);
     Readings::new(world.first()).value(Measure::named(name).unwrap(), partition.then_some(0))
 }
@@ -34,12 +34,12 @@ fn log_at(world: &World, broker: u8) -> &Log {
 #[test]
 fn a_record_that_is_only_in_the_store_is_not_lost() {
     let world = tiered(&[], &[(8_000, "rate:0"), (12_000, "consumers:1")], 25_000);
-    let written = figure(&world, "log_end");
+    let written = metric(&world, "log_end");
     assert!(written > 60);
-    assert_eq!(figure(&world, "local_start"), written, "an idle topic moves out whole");
-    assert_eq!((figure(&world, "local_bytes"), figure(&world, "lost")), (0, 0));
+    assert_eq!(metric(&world, "local_start"), written, "an idle topic moves out whole");
+    assert_eq!((metric(&world, "local_bytes"), metric(&world, "lost")), (0, 0));
     assert_eq!(
-        (figure(&world, "stored"), figure(&world, "processed")),
+        (metric(&world, "stored"), metric(&world, "processed")),
         (written, written)
     );
 }
@@ -47,15 +47,15 @@ fn a_record_that_is_only_in_the_store_is_not_lost() {
 #[test]
 fn a_record_that_expires_in_the_store_is_not_lost() {
     let world = tiered(&[("retention.ms", "5000")], &[], 15_000);
-    assert!(figure(&world, "log_start") > 50);
-    assert!(figure(&world, "local_start") > figure(&world, "log_start") + 20);
-    assert_eq!(figure(&world, "lost"), 0);
+    assert!(metric(&world, "log_start") > 50);
+    assert!(metric(&world, "local_start") > metric(&world, "log_start") + 20);
+    assert_eq!(metric(&world, "lost"), 0);
 }
 
 #[test]
 fn local_retention_does_nothing_on_a_plain_topic() {
     let world = tiered(&[("remote.storage.enable", "false")], &[], 10_000);
-    assert_eq!((figure(&world, "local_start"), figure(&world, "remote_bytes")), (0, 0));
+    assert_eq!((metric(&world, "local_start"), metric(&world, "remote_bytes")), (0, 0));
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_lag_of_bytes_counts_only_with_a_lag_of_time() {
             ("remote.copy.lag.ms", lag_ms),
             ("remote.copy.lag.bytes", "5000"),
         ];
-        figure(&tiered(&lags, &[], 10_000), "remote_bytes")
+        metric(&tiered(&lags, &[], 10_000), "remote_bytes")
     };
     let (at_once, later) = (copied("0"), copied("-1"));
     assert!(
@@ -87,8 +87,8 @@ fn a_wiped_follower_copies_only_the_disk_and_serves_all_as_leader() {
     let world = tiered(&[], &actions, 22_500);
     assert!(log_at(&world, 2).local_start() > 100);
     let world = tiered(&[], &actions, 50_000);
-    assert_eq!((figure(&world, "leader"), figure(&world, "lost")), (2, 0));
-    assert_eq!(figure(&world, "processed"), figure(&world, "log_end"));
+    assert_eq!((metric(&world, "leader"), metric(&world, "lost")), (2, 0));
+    assert_eq!(metric(&world, "processed"), metric(&world, "log_end"));
 }
 
 #[test]
@@ -101,8 +101,8 @@ fn read_committed_skips_aborted_records_in_the_store() {
     ];
     let world = tiered(&settings, &[(15_000, "rate:0"), (22_000, "consumers:1")], 35_000);
     let valid = crate::played::committed(&world, "orders").len() as u64;
-    assert!(valid > 0 && valid < figure(&world, "stored"));
-    assert_eq!((figure(&world, "local_bytes"), figure(&world, "processed")), (0, valid));
+    assert!(valid > 0 && valid < metric(&world, "stored"));
+    assert_eq!((metric(&world, "local_bytes"), metric(&world, "processed")), (0, valid));
 }
 
 #[test]
@@ -133,8 +133,8 @@ fn records_from_the_future_stay_on_the_disk() {
         &[],
         10_000,
     );
-    assert!(figure(&world, "remote_bytes") > 0);
-    assert_eq!(figure(&world, "local_start"), 0);
+    assert!(metric(&world, "remote_bytes") > 0);
+    assert_eq!(metric(&world, "local_start"), 0);
 }
 
 #[test]

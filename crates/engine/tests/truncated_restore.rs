@@ -1,6 +1,6 @@
 //! The log is cut while a consumer restores its state from it.
 
-use crate::played::{figure, play};
+use crate::played::{metric, play};
 
 #[test]
 fn a_restore_begins_again_with_an_empty_store() {
@@ -30,6 +30,6 @@ fn a_restore_begins_again_with_an_empty_store() {
     ];
     let world = play(1, &settings, &actions, 45_000);
     let in_log: u64 = world.first().longest_logs().map(|replica| replica.log().end()).sum();
-    assert!(figure(&world, "restored") > in_log, "it has read records that are lost");
-    assert_eq!(figure(&world, "counted"), in_log);
+    assert!(metric(&world, "restored") > in_log, "it has read records that are lost");
+    assert_eq!(metric(&world, "counted"), in_log);
 }

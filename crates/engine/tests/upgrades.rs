@@ -1,6 +1,6 @@
 //! Versions and feature levels. The recordings of real upgrades are in `stories`.
 
-use crate::played::{figure, play};
+use crate::played::{metric, play};
 use partitura_engine::base::{ErrorCode, NodeId};
 use partitura_engine::sim::World;
 use partitura_engine::trace::FatalError;
@@ -25,7 +25,7 @@ fn an_upgrade_restarts_brokers_and_controllers_and_finalizing_closes_the_way_bac
     let before = play(1, &settings, &actions, 39_000);
     assert!(before.rolling().unwrap().is_done);
     assert!(before.controllers().all(|one| one.version() == KafkaVersion::V4_4));
-    assert_eq!((before.features().release(), figure(&before, "failed")), ("3.9", 0));
+    assert_eq!((before.features().release(), metric(&before, "failed")), ("3.9", 0));
     let after = play(1, &settings, &actions, 50_000);
     assert_eq!(after.features().release(), "4.4");
     let ended = errors(&after);
@@ -97,9 +97,9 @@ fn only_3_9_follows_the_removed_limit_of_timestamps() {
         (31_000, "alter-configs:topics/orders:retention.ms=900000"),
     ];
     let [before, after] = [30_000, 35_000].map(|until_ms| play(1, &settings, &actions, until_ms));
-    assert!(figure(&before, "failed") > 0);
+    assert!(metric(&before, "failed") > 0);
     assert_eq!(
-        (figure(&after, "failed"), after.refused_requests()),
-        (figure(&before, "failed"), 0)
+        (metric(&after, "failed"), after.refused_requests()),
+        (metric(&before, "failed"), 0)
     );
 }

@@ -98,7 +98,7 @@ fn every_record_of_the_topic_is_also_a_message_that_is_processed_and_deleted() {
 /// The log does not change: the same sends, the same offsets, the same group.
 #[test]
 fn the_queue_does_not_affect_the_topic() {
-    let figures = |workers: &str| {
+    let metrics = |workers: &str| {
         let mut world = world(&[("queue.workers", workers), ("order.repair", "on")]);
         world.run_until(10 * SECOND);
         finish(&mut world);
@@ -106,7 +106,7 @@ fn the_queue_does_not_affect_the_topic() {
         let names = ["sent", "processed", "messages", "out_of_order", "lag", "latency_p99_us"];
         names.map(|name| Measure::named(name).map_or(0, |of| of.read(world.first(), None, None)))
     };
-    assert_eq!(figures("0"), figures("4"));
+    assert_eq!(metrics("0"), metrics("4"));
 }
 
 /// Two workers can process one key at the same time, so that a later message may finish first. The log

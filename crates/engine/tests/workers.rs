@@ -1,6 +1,6 @@
 //! Workers behind one consumer: what they make faster, what they keep in order, and what a crash costs.
 
-use crate::played::{figure, play, refusal};
+use crate::played::{metric, play, refusal};
 use partitura_engine::sim::World;
 
 /// One consumer with eight workers. Its partition gets 40 records a second of 100 ms each, until 40 s.
@@ -19,15 +19,15 @@ fn working(settings: &[(&str, &str)], actions: &[(u64, &str)], until_ms: u64) ->
     play(1, &settings, &[actions, &[(40_000, "rate:0")]].concat(), until_ms)
 }
 
-fn figures<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
-    names.map(|name| figure(world, name))
+fn metrics<const N: usize>(world: &World, names: [&str; N]) -> [u64; N] {
+    names.map(|name| metric(world, name))
 }
 
 #[test]
 fn the_order_decides_how_many_workers_a_partition_can_use() {
     let processed = |settings: &[(&str, &str)]| {
         let world = working(settings, &[], 39_000);
-        (figure(&world, "unprocessed") < 30, figure(&world, "out_of_order") == 0)
+        (metric(&world, "unprocessed") < 30, metric(&world, "out_of_order") == 0)
     };
     assert_eq!(processed(&[]), (true, true));
     assert_eq!(processed(&[("workers", "1")]), (false, true));
@@ -39,7 +39,7 @@ fn the_order_decides_how_many_workers_a_partition_can_use() {
 #[test]
 fn only_workers_without_order_keep_up_with_one_hot_key() {
     let waiting = |order| {
-        figure(
+        metric(
             &working(&[("keys", "hot:90"), ("worker.order", order)], &[], 39_000),
             "unprocessed",
         )
@@ -52,7 +52,7 @@ fn only_workers_without_order_keep_up_with_one_hot_key() {
 fn a_failing_record_is_overtaken_only_without_order() {
     let failing = [("failure.percent", "10"), ("retry.delays.ms", "300")];
     let overtaken = |order| {
-        figure(
+        metric(
             &working(&[&failing[..], &[("worker.order", order)]].concat(), &[], 60_000),
             "out_of_order",
         )
@@ -67,7 +67,7 @@ const CRASH: [(u64, &str); 2] = [(20_000, "crash:c1"), (21_000, "start:c1")];
 fn a_crash_repeats_records_beyond_the_finished_prefix_and_loses_none() {
     let world = working(&[("keys", "hot:30")], &CRASH, 120_000);
     let [sent, effects, lost, repeated, lag] =
-        figures(&world, ["sent", "effects", "lost_by_group", "redelivered", "lag"]);
+        metrics(&world, ["sent", "effects", "lost_by_group", "redelivered", "lag"]);
     assert_eq!((effects, lost, lag), (sent, 0, 0));
     assert!(repeated > 0);
 }
@@ -81,7 +81,7 @@ fn an_automatic_commit_loses_what_the_workers_had() {
             ("enable.auto.offset.store", store),
         ];
         let world = working(&automatic, &CRASH, 160_000);
-        let [sent, effects, lost] = figures(&world, ["sent", "effects", "lost_by_group"]);
+        let [sent, effects, lost] = metrics(&world, ["sent", "effects", "lost_by_group"]);
         assert_eq!(effects + lost, sent);
         lost
     };
@@ -96,7 +96,7 @@ fn long_work_does_not_cost_the_membership() {
         ("rate", "1"),
         ("max.poll.interval.ms", "10000"),
     ];
-    let [processed, rebalances] = figures(&working(&slow, &[], 50_000), ["processed", "rebalances"]);
+    let [processed, rebalances] = metrics(&working(&slow, &[], 50_000), ["processed", "rebalances"]);
     assert!(processed >= 8 && rebalances == 1, "{processed}, {rebalances}");
 }
 
@@ -105,7 +105,7 @@ fn a_record_that_always_fails_holds_the_commit_and_its_key() {
     let left = |order| {
         let world = working(&[("poison", "offset:0:100"), ("worker.order", order)], &[], 60_000);
         assert_eq!(world.first().view().partitions[0].committed, Some(100));
-        let [sent, processed, unprocessed] = figures(&world, ["sent", "processed", "unprocessed"]);
+        let [sent, processed, unprocessed] = metrics(&world, ["sent", "processed", "unprocessed"]);
         assert_eq!(processed + unprocessed, sent);
         unprocessed
     };
@@ -122,7 +122,7 @@ fn a_worker_sends_a_record_on_before_it_is_committed() {
             ("retry.delays.ms", "200"),
         ];
         let world = working(&settings, &[], 60_000);
-        let [sent, processed, lag] = figures(&world, ["sent", "processed", "lag"]);
+        let [sent, processed, lag] = metrics(&world, ["sent", "processed", "lag"]);
         assert_eq!(
             (processed + 1, world.first().retries().dead, lag),
             (sent, 1, 0),
@@ -140,7 +140,7 @@ fn a_rebalance_loses_nothing() {
             ("session.timeout.ms", "45000"),
         ];
         let world = working(&settings, &[(15_000, "consumers:3"), (30_000, "consumers:2")], 70_000);
-        let [sent, effects, lag] = figures(&world, ["sent", "effects", "lag"]);
+        let [sent, effects, lag] = metrics(&world, ["sent", "effects", "lag"]);
         assert_eq!((effects, lag), (sent, 0), "{protocol}");
     }
 }

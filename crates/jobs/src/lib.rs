@@ -279,7 +279,7 @@ mod tests {
         for (id, file) in BUILT_IN {
             let run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
             let large = format!("{file}# {}", ";%".repeat(Link::MAX_CHARS));
-            let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Figures);
+            let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Metrics);
             let link = Link::from_unpacked(&job.link).unwrap();
             assert!(link.plan(link.lesson()).setup() == run.plan().setup(), "{id}");
             assert_eq!(link.selection, *run.selection());

@@ -1,11 +1,11 @@
-//! Chooses the partitioner with which the what-if figures of a file are computed.
+//! Chooses the partitioner with which the what-if metrics of a file are computed.
 
 use crate::keys::Keys;
 use crate::placed::{Placed, PlacedBy};
 use partitura_engine::client::producer::key_hash::ClientHash;
 use partitura_words::counted;
 
-/// The partitioner for the what-if figures of a file.
+/// The partitioner for the what-if metrics of a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Partitioner {
     /// Its rule for keys.
@@ -77,7 +77,7 @@ mod tests {
     use crate::{ONE, SaltWhich, salted, shares};
 
     #[test]
-    fn all_figures_follow_the_partitioner() {
+    fn all_metrics_follow_the_partitioner() {
         let mut keys = Keys::weighted([("user-1", ONE)]);
         keys.set_partitioner(ClientHash::ConsistentRandom);
         // With 7 partitions, Java's client chooses partition 3.

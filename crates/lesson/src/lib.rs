@@ -13,9 +13,9 @@ mod clip;
 mod control;
 mod detail;
 mod draft;
-mod figure;
 mod file;
 mod glossary;
+mod metric;
 mod moved;
 pub mod practice;
 mod scenario;
@@ -42,9 +42,9 @@ pub use draft::{
     ControlExample, Counted, Draft, DraftMark, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry,
     StepRecording, StoredDraft,
 };
-pub use figure::Figure;
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};
 pub use glossary::Glossary;
+pub use metric::Metric;
 pub use moved::{MOVED, MovedLesson};
 pub use scenario::Scenario;
 pub use shown_event::ShownEvent;

@@ -1,6 +1,6 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Control, Details, Figure, IntendedSymptoms, ShownEvent, Speed, Target, Text};
+use crate::{Ask, Checkpoint, Control, Details, IntendedSymptoms, Metric, ShownEvent, Speed, Target, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -40,7 +40,7 @@ pub struct Step {
     /// Events that the step explains.
     pub shows: Vec<ShownEvent>,
     /// The main number of the step.
-    pub figure: Option<Figure>,
+    pub metric: Option<Metric>,
     /// What the reader can operate.
     pub control: Option<Control>,
     /// Parts of the page that are highlighted.

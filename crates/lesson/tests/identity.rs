@@ -1,4 +1,4 @@
-//! The figures of a run count a record by its identity, in whichever topic, region or offset it is.
+//! The metrics of a run count a record by its identity, in whichever topic, region or offset it is.
 
 use crate::played::Played;
 
@@ -157,7 +157,7 @@ fn deleted_records_are_never_copied_only_if_mirrormaker_has_not_got_them() {
             (8_000, "start:mirror"),
         ];
         let run = orders(&[], &actions, 12);
-        let figures = ["never_mirrored", "not_mirrored"].map(|name| run.read("billing", name));
-        assert_eq!(figures, [if is_missed { 100 } else { 0 }, 0]);
+        let metrics = ["never_mirrored", "not_mirrored"].map(|name| run.read("billing", name));
+        assert_eq!(metrics, [if is_missed { 100 } else { 0 }, 0]);
     }
 }

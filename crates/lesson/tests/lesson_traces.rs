@@ -106,7 +106,7 @@ fn tell(scenario: &Scenario) -> String {
     }
     story.close();
     let ledger = world.first().ledger();
-    let figures = [
+    let metrics = [
         ("sent", ledger.sent),
         ("acknowledged", ledger.acknowledged),
         ("refused", ledger.outcomes.refused),
@@ -115,8 +115,8 @@ fn tell(scenario: &Scenario) -> String {
         ("lost", ledger.outcomes.lost),
         ("lost_relayed", ledger.lost_relayed),
     ];
-    let figures = figures.map(|(name, count)| format!("    {name}: {count},\n")).concat();
-    let _ = writeln!(story.text, "----\nLedgerFigures {{\n{figures}}}");
+    let metrics = metrics.map(|(name, count)| format!("    {name}: {count},\n")).concat();
+    let _ = writeln!(story.text, "----\nLedgerFigures {{\n{metrics}}}");
     story.text
 }
 

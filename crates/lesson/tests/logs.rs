@@ -73,9 +73,9 @@ fn a_share_group_continues_after_its_next_records_are_deleted() {
         ("processing.ms", "0"),
     ];
     let run = Played::new("retention", &settings, &[(5_500, "stop:s1"), (26_000, "start:s1")]).until(40);
-    let figures = ["share_processed", "share_lag"].map(|measure| run.read("reports", measure));
+    let metrics = ["share_processed", "share_lag"].map(|measure| run.read("reports", measure));
     // Three records before the stop, and those from offset 12 on.
-    assert_eq!(figures, [3 + 16, 0]);
+    assert_eq!(metrics, [3 + 16, 0]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Figure, Scenario, Text};
+use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Metric, Scenario, Text};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -81,15 +81,15 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
                 wrong.push(format!("{id}, \"{}\": shows, say and expect are needed", step.title));
             }
             // After a guess, the lesson shows the number that decides the question.
-            let decides = |ask: &Ask, figure: &Figure| match &ask.answers {
-                Answers::Number(number) => number.observe.observe == figure.observe.observe,
+            let decides = |ask: &Ask, metric: &Metric| match &ask.answers {
+                Answers::Number(number) => number.observe.observe == metric.observe.observe,
                 Answers::Choices(choices) => {
                     let mut looked_at = choices.iter().flat_map(|choice| &choice.when);
-                    looked_at.any(|looked_at| looked_at.observe == figure.observe.observe)
+                    looked_at.any(|looked_at| looked_at.observe == metric.observe.observe)
                 }
             };
             if let Some(ask) = &step.ask
-                && !step.figure.as_ref().is_some_and(|figure| decides(ask, figure))
+                && !step.metric.as_ref().is_some_and(|metric| decides(ask, metric))
             {
                 wrong.push(format!(
                     "{id}, \"{}\": the figure is none that the answers look at",

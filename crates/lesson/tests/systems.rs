@@ -5,7 +5,7 @@ use partitura_engine::setup::validate;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, ProcessFault};
 
-fn figures<const N: usize>(run: &Played, group: &str, measures: [&str; N]) -> [u64; N] {
+fn metrics<const N: usize>(run: &Played, group: &str, measures: [&str; N]) -> [u64; N] {
     measures.map(|measure| run.read(group, measure))
 }
 
@@ -19,7 +19,7 @@ fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
     for (writes, missing) in [("database-first", [3, 0]), ("kafka-first", [0, 3]), ("outbox", [0, 0])] {
         let run = Played::new("dual-write", &[("service.writes", writes)], &actions).until(25);
         assert_eq!(
-            figures(&run, "shipping", ["only_in_database", "only_in_kafka"]),
+            metrics(&run, "shipping", ["only_in_database", "only_in_kafka"]),
             missing,
             "{writes}"
         );
@@ -38,7 +38,7 @@ fn a_request_ends_in_the_way_in_which_it_has_begun() {
     ];
     let run = Played::new("dual-write", &[], &actions).until(15);
     let measures = ["rows", "only_in_database", "only_in_kafka", "events_repeated"];
-    assert_eq!(figures(&run, "shipping", measures), [8, 0, 0, 0]);
+    assert_eq!(metrics(&run, "shipping", measures), [8, 0, 0, 0]);
     assert_eq!(run.0.database().unwrap().outbox().len(), 4);
 }
 
@@ -53,7 +53,7 @@ fn a_change_of_the_writes_starts_the_systems_that_it_needs_and_leaves_them_runni
     ];
     let run = Played::new("dual-write", &[("service.writes", "kafka-only")], &actions).until(12);
     let measures = ["requests", "rows", "only_in_database", "effects"];
-    assert_eq!(figures(&run, "shipping", measures), [5, 2, 0, 5]);
+    assert_eq!(metrics(&run, "shipping", measures), [5, 2, 0, 5]);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay()
     assert_eq!(waiting.read("shipping", "only_in_database"), 12);
     let moved = waiting.until(23);
     assert_eq!(
-        figures(&moved, "shipping", ["only_in_database", "events_repeated"]),
+        metrics(&moved, "shipping", ["only_in_database", "events_repeated"]),
         [0, 0]
     );
 }
@@ -96,7 +96,7 @@ fn debezium_loses_deleted_outbox_rows_until_it_has_stored_a_position() {
             (killed_ms + 9_500, "service.rate:0"),
         ];
         let run = Played::new("dual-write", &settings, &actions).until(140);
-        figures(
+        metrics(
             &run,
             "shipping",
             ["rows", "missing_events", "events_repeated", "effects"],
@@ -117,7 +117,7 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
         (72_000, "start:c2"),
     ];
     let run = Played::new("two-restores", &[], &actions).until(90);
-    let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| figures(&run, group, ["restore_ms", "counted"]));
+    let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| metrics(&run, group, ["restore_ms", "counted"]));
     assert_eq!(replay[1], snapshots[1]);
     assert!(
         snapshots[0] > 0 && snapshots[0] * 10 <= replay[0],
@@ -239,7 +239,7 @@ fn a_failover_continues_with_the_present_rate() {
 #[test]
 fn markers_of_transactions_are_not_missing_in_the_other_region() {
     let run = Played::mirrored(&[("orders/transactional.id", "shop")], &[(10_000, "rate:0")]).until(20);
-    assert_eq!(figures(&run, "billing", ["not_mirrored", "processed_nowhere"]), [0, 0]);
+    assert_eq!(metrics(&run, "billing", ["not_mirrored", "processed_nowhere"]), [0, 0]);
 }
 
 #[test]
@@ -263,7 +263,7 @@ fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
     ];
     let actions = [(90_000, "rate:0"), (95_000, "stop:c1"), (96_000, "start:c1")];
     let run = Played::new("counting-stream", &settings, &actions).until(130);
-    let [counted, miscounted] = figures(&run, "counter", ["counted", "miscounted"]);
+    let [counted, miscounted] = metrics(&run, "counter", ["counted", "miscounted"]);
     assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
 }
 

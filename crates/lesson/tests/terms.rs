@@ -86,7 +86,7 @@ fn with_the_text(step: &Step) -> Vec<String> {
     texts.push(step.title.clone());
     texts.extend(step.shows.iter().filter_map(|shown| shown.caption.clone()));
     texts.extend(step.highlight.iter().filter_map(|pointer| pointer.label.clone()));
-    texts.extend(step.figure.iter().map(|figure| figure.name.clone()));
+    texts.extend(step.metric.iter().map(|metric| metric.name.clone()));
     if let Some(Answers::Choices(choices)) = step.ask.as_ref().map(|ask| &ask.answers) {
         texts.extend(choices.iter().map(|choice| prose(&choice.why)));
     }

@@ -99,7 +99,7 @@ fn a_group_shares_out_the_partitions_of_all_its_topics() {
             let focus = on(&world, topic, "billing");
             assert_all_is_read(focus);
             assert_eq!(
-                focus.reads().merge_figures(world.now()).unwrap().released,
+                focus.reads().merge_metrics(world.now()).unwrap().released,
                 focus.writes().sent
             );
         }

@@ -124,8 +124,8 @@ fn a_result_that_its_topic_refuses_ends_the_application() {
             ("key", "none"),
         ];
         let run = Played::new("topic-to-topic", &settings, &[]).until(40);
-        let figures = ["processed", "consumers", "lag"].map(|measure| run.read("billing", measure));
-        assert_eq!(figures, [1, 0, 3], "{guarantee}");
+        let metrics = ["processed", "consumers", "lag"].map(|measure| run.read("billing", measure));
+        assert_eq!(metrics, [1, 0, 3], "{guarantee}");
         assert!(run.read("billing", "calls_threw") > 0, "{guarantee}");
     }
 }

@@ -86,13 +86,13 @@ mod tests {
         link.plan(link.lesson())
     }
 
-    fn figures(plan: Plan) -> Vec<(&'static str, u64)> {
+    fn metrics(plan: Plan) -> Vec<(&'static str, u64)> {
         let mut run = Run::open(plan).unwrap();
         run.advance_to(30_000_000, || true);
-        let mut figures = Measure::of_run(run.focus());
+        let mut metrics = Measure::of_run(run.focus());
         // To hold the script is an event.
-        figures.retain(|(name, _)| *name != "events");
-        figures
+        metrics.retain(|(name, _)| *name != "events");
+        metrics
     }
 
     fn reopened(plan: &Plan) -> Plan {
@@ -100,10 +100,10 @@ mod tests {
     }
 
     #[test]
-    fn the_file_of_a_changed_run_has_its_figures() {
+    fn the_file_of_a_changed_run_has_its_metrics() {
         let changed =
             plan("v1;scenario=broker-dies;seed=9;acks=1;@7.123457=hold-script;@7.123457=rate:50;@9.000013=crash:c1");
-        assert_eq!(figures(reopened(&changed)), figures(changed));
+        assert_eq!(metrics(reopened(&changed)), metrics(changed));
     }
 
     #[test]
@@ -121,6 +121,6 @@ mod tests {
     fn a_file_keeps_records_with_a_key_or_a_partition_and_counts_the_others() {
         let sent = plan("v1;scenario=empty-cluster;@4=send:zoe:Hi;@5=send-to:1:Ho;@6=send:Hu");
         assert_eq!(sent.to_file().unwrap().1, 1);
-        assert!(figures(reopened(&sent)).contains(&("processed", 2)));
+        assert!(metrics(reopened(&sent)).contains(&("processed", 2)));
     }
 }

@@ -3,7 +3,7 @@
 use partitura_engine::observe::Unit;
 use partitura_words::{bytes_down, grouped, percent_rounded, ratio_rounded, seconds_rounded, time_down};
 
-/// A [reading](partitura_engine::observe::Readings::get) in few figures, with its unit: `2.85 s`, `12.5 kB`, `2.41×`.
+/// A [reading](partitura_engine::observe::Readings::get) in few metrics, with its unit: `2.85 s`, `12.5 kB`, `2.41×`.
 #[must_use]
 pub fn with_unit(reading: u64, unit: Unit) -> String {
     match unit {
@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn a_figure_is_said_as_people_say_it() {
+    fn a_metric_is_said_as_people_say_it() {
         assert_eq!(in_words(1050, Unit::Count), "1\u{202f}050");
         assert_eq!(in_words(162, Unit::Ms), "162 ms");
         assert_eq!(in_words(8649, Unit::Ms), "8.6 s");

@@ -44,7 +44,7 @@ impl PageState {
         self.set_lab(!(is_lesson && self.layout.is_view_led));
     }
 
-    /// Arranges a run that proves an answer. A step plays without asking for a guess. A moment shows its figures, and
+    /// Arranges a run that proves an answer. A step plays without asking for a guess. A moment shows its metrics, and
     /// not the text of the lesson, which is about another moment.
     fn show_proof(&mut self, is_moment: bool, names_view: bool) {
         if is_moment {

@@ -1,9 +1,9 @@
-//! The results of the calculator: the verdict, the figures, what sets the number of brokers, and the steps.
+//! The results of the calculator: the verdict, the metrics, what sets the number of brokers, and the steps.
 
 use super::form::cite;
 use crate::components::button::choice;
 use crate::components::form::note;
-use partitura_advisor::sizing::{BrokerBar, ClusterSize, SizeFigure, SizingFormula, SizingSource, WhiteboardStep};
+use partitura_advisor::sizing::{BrokerBar, ClusterSize, SizeMetric, SizingFormula, SizingSource, WhiteboardStep};
 use partitura_words::counted;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub(super) fn SizingResults(SizingResultsProps { size }: &SizingResultsProps) ->
     html! {
         <section tabindex="0" aria-label="Results">
             <p class="sizing-verdict">{ size.verdict() }</p>
-            <dl>{ for size.figures().map(tile) }</dl>
+            <dl>{ for size.metrics().map(tile) }</dl>
             { bars(size) }
             { choice("View", "sizing-view", &views) }
             <div class="sizing-steps">{ if *is_whiteboard { whiteboard(size) } else { exact(size) } }</div>
@@ -37,7 +37,7 @@ pub(super) fn SizingResults(SizingResultsProps { size }: &SizingResultsProps) ->
     }
 }
 
-fn tile(SizeFigure { name, value, detail }: SizeFigure) -> Html {
+fn tile(SizeMetric { name, value, detail }: SizeMetric) -> Html {
     html! { <div><dt>{ name }</dt><dd data-testid={format!("sizing-{name}")}>{ value }</dd><dd>{ detail }</dd></div> }
 }
 

@@ -86,7 +86,7 @@ impl Fields<'_> {
                 </div>
                 { self.picture_form(index) }
                 { self.marks_form(index) }
-                { self.figure_form(index) }
+                { self.metric_form(index) }
                 { self.control_form(index) }
                 { self.part(&format!("more.{index}"), "More text", "optional", more) }
                 { self.question_form(index) }

@@ -5,12 +5,12 @@ mod checks;
 mod control;
 mod drafts;
 mod fields;
-mod figure;
 mod focus;
 mod forms;
 mod handle;
 mod marks;
 mod messages;
+mod metric;
 mod opening;
 mod picture;
 mod question;
@@ -66,7 +66,7 @@ pub fn Editor() -> Html {
         use_store_value::<EditorState>(),
     );
     picture::use_step_picture(&state);
-    figure::use_step_changes(&editor, &state);
+    metric::use_step_changes(&editor, &state);
     let root = use_node_ref();
     use_effect({
         let (editor, root) = (editor.clone(), root.clone());

@@ -1,8 +1,8 @@
 //! The form of a question. The author says what is counted, and the run decides which answer is right.
 
 use super::fields::Fields;
-use super::figure::StepChanges;
 use super::handle::EditorHandle;
+use super::metric::StepChanges;
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, checkbox, note};
 use crate::worker;

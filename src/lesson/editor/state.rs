@@ -1,6 +1,6 @@
 //! What the editor remembers. It outlives the component, which is not on the page in each view.
 
-use super::figure::StepChanges;
+use super::metric::StepChanges;
 use super::storage::BrowserStorage;
 use partitura_lesson::{Draft, DraftMistake, DraftStore, FieldPath, StoredDraft};
 use partitura_run::Plan;

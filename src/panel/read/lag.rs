@@ -37,14 +37,14 @@ pub fn lag_table(drains: &[Drain]) -> Html {
     }
 }
 
-/// The figures, and below them the reason why the lag is never gone.
+/// The metrics, and below them the reason why the lag is never gone.
 fn lines(row: &LagRow) -> impl Iterator<Item = TableRow> + use<> {
-    let figures = [&row.lag, &row.in_per_s, &row.out_per_s, &row.gone].map(TableCell::new);
-    let figures = TableRow::new(once(TableCell::heading(&row.name)).chain(figures))
+    let metrics = [&row.lag, &row.in_per_s, &row.out_per_s, &row.gone].map(TableCell::new);
+    let metrics = TableRow::new(once(TableCell::heading(&row.name)).chain(metrics))
         .class(row.reason.map(|_| "never"))
         .test_id(format!("lag-{}", row.name));
     let reason = row
         .reason
         .map(|reason| TableRow::new([TableCell::new(reason).span(5)]).class("reason"));
-    once(figures).chain(reason)
+    once(metrics).chain(reason)
 }

@@ -16,7 +16,7 @@ use partitura_run::intent::Intent;
 use partitura_run::symptom::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
-    KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,
+    KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultLine, ResultMetrics, Trial,
 };
 use partitura_words::{clock_ms, counted, grouped};
 use std::rc::Rc;
@@ -66,7 +66,7 @@ pub(super) fn ResultPanel() -> Html {
             .as_ref()
             .is_some_and(|found| is_shown(found) && found.cause != BottleneckCause::Brokers),
         now_us: run.now(),
-        figures: scene::figures(run.focus()),
+        metrics: scene::metrics(run.focus()),
         intended: page.playback.intended(),
         is_real_group: run.focus().is_real_group(),
         has_regions: run.focus().mirrored().is_some(),
@@ -118,8 +118,8 @@ struct Shown {
     has_growing_lag: bool,
     /// The current virtual time.
     now_us: Micros,
-    /// The figures of this run.
-    figures: ResultFigures,
+    /// The metrics of this run.
+    metrics: ResultMetrics,
     /// Whether the run has two regions.
     intended: IntendedSymptoms,
     has_regions: bool,
@@ -151,12 +151,12 @@ struct Shown {
 
 /// Renders the ledger.
 fn view(props: &Shown) -> Html {
-    let lines = || LINES.iter().zip(props.figures);
+    let lines = || LINES.iter().zip(props.metrics);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
         .enumerate()
         .filter(|(place, (line, now))| {
-            let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.figures[*place]);
+            let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*place]);
             (line.is_always_shown(props.has_regions) && !(props.is_real_group && line.needs_application()))
                 || before > 0
                 || *now > 0
@@ -221,15 +221,15 @@ fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Tabl
                 </button>
             })
         }
-        None => figure(line, now).class("plain").test_id(id),
+        None => metric(line, now).class("plain").test_id(id),
     };
     let is_fault = line.is_fault(now, props.intended) || line.measure == Measure::UNPROCESSED && props.has_growing_lag;
     let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
-    let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.figures[place]) else {
+    let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.metrics[place]) else {
         return TableRow::new([name, count]);
     };
-    let first = figure(line, before).test_id(format!("ledger-first-{}", line.measure.name));
+    let first = metric(line, before).test_id(format!("ledger-first-{}", line.measure.name));
     TableRow::new([
         name,
         first,
@@ -264,7 +264,7 @@ fn total(row: &MergedRow) -> TableRow {
     TableRow::new([subject, sent, counted, late])
 }
 
-fn figure(line: &ResultLine, value: u64) -> TableCell {
+fn metric(line: &ResultLine, value: u64) -> TableCell {
     TableCell::new(line.written(value)).class("mono").exact(Some(value))
 }
 

@@ -74,7 +74,7 @@ impl Pen {
 
     pub(super) fn shape(&mut self, shape: &Shape) {
         match shape {
-            Shape::Figure(outline, paint) => self.figure(outline, paint),
+            Shape::Figure(outline, paint) => self.metric(outline, paint),
             Shape::Text(label) => {
                 self.begin_text(label.ink, label.strong, label.align);
                 self.write(&label.text, (label.at.x, label.at.y), label.size);
@@ -112,7 +112,7 @@ impl Pen {
         self.context.restore();
     }
 
-    fn figure(&mut self, outline: &Outline, paint: &Paint) {
+    fn metric(&mut self, outline: &Outline, paint: &Paint) {
         let path = self.trace(outline);
         self.context.set_global_alpha(paint.opacity);
         if let Some(ink) = paint.fill {

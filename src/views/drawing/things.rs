@@ -126,7 +126,7 @@ pub fn Things(props: &ThingsProps) -> Html {
     let area = |thing: &Thing| {
         let mut thing = thing.clone();
         if props.is_playing {
-            thing.figures.clear();
+            thing.metrics.clear();
         }
         let (key, is_stop) = (Key::from(&*thing.id), Some(&thing.id) == stop);
         html! { <Area {key} {thing} {is_stop} /> }
@@ -173,7 +173,7 @@ fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
             rx="9"
             role={if thing.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={thing.words.clone() + &thing.figures}
+            aria-label={thing.words.clone() + &thing.metrics}
             data-testid={thing.id.clone()}
             data-value={thing.value.map(|value| value.to_string())}
         />
@@ -206,5 +206,5 @@ fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
     let top = if above { thing.rect.y - 8.0 } else { end + 8.0 };
     let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
     let class = classes!("stage-tip", above.then_some("above"));
-    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }{ &thing.figures }</div> }
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }{ &thing.metrics }</div> }
 }

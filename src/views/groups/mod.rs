@@ -5,8 +5,8 @@ use super::drawing::{DrawnPicture, PictureChoices, use_choices};
 use crate::browser::under;
 use crate::components::button::{button, choice};
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
+use crate::components::metric::Metric;
 use crate::components::size::use_size;
 use crate::components::symptom_badge::symptom_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
@@ -16,7 +16,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::target::Target;
 use partitura_scene::views::groups::described::{Printed, command};
-use partitura_scene::views::groups::head::{GroupFigure, Rival};
+use partitura_scene::views::groups::head::{GroupMetric, Rival};
 use partitura_scene::views::groups::scene::GroupsScene;
 use yew::{Callback, Html, MouseEvent, html, use_node_ref};
 
@@ -67,7 +67,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
         >
             <header class="groups-head">
                 { groups(scene, on) }
-                if !is_real { { figures(&scene.figures) } }
+                if !is_real { { metrics(&scene.metrics) } }
             </header>
             if !is_real { { rivals(&scene.rivals, on) } }
             <section class="groups-chart">
@@ -129,19 +129,19 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn figures(figures: &[GroupFigure]) -> Html {
-    let one = |figure: &GroupFigure| {
+fn metrics(metrics: &[GroupMetric]) -> Html {
+    let one = |metric: &GroupMetric| {
         html! {
-            <Figure
-                name={figure.name}
-                value={figure.value.clone()}
-                note={figure.note.clone()}
-                warns={figure.is_bad}
-                test_id={format!("groups-{}", figure.id)}
+            <Metric
+                name={metric.name}
+                value={metric.value.clone()}
+                note={metric.note.clone()}
+                warns={metric.is_bad}
+                test_id={format!("groups-{}", metric.id)}
             />
         }
     };
-    html! { <dl class="groups-figures">{ for figures.iter().map(one) }</dl> }
+    html! { <dl class="groups-figures">{ for metrics.iter().map(one) }</dl> }
 }
 
 /// Buttons that put the same run with another assignor beside this one.

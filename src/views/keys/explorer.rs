@@ -1,4 +1,4 @@
-//! The state of the view: the typed key, the person's own data, and the figures.
+//! The state of the view: the typed key, the person's own data, and the metrics.
 
 use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use crate::components::never_empty;
@@ -11,7 +11,7 @@ use partitura_keys::{
 use partitura_run::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
 use partitura_scene::views::keys::change::{PartitionCountChange, change, way};
-use partitura_scene::views::keys::figures::{LoadFigures, figures};
+use partitura_scene::views::keys::metrics::{LoadMetrics, metrics};
 use partitura_scene::views::keys::run_load::RunLoad;
 use partitura_scene::views::keys::{MAX_PARTITIONS, use_own};
 use std::rc::Rc;
@@ -73,7 +73,7 @@ pub(super) struct Own {
     pub(super) writers: Vec<String>,
     /// The number of partitions and the partitioner that the data show.
     placed: Option<Placed>,
-    /// The partitioner of the what-if figures.
+    /// The partitioner of the what-if metrics.
     pub(super) partitioner: Partitioner,
 }
 
@@ -133,7 +133,7 @@ pub struct Explorer {
     pub(super) reading: Option<Feed>,
     pub(super) progress: (u64, u64, u64),
     pub(super) problem: Option<String>,
-    pub(super) figures: Rc<LoadFigures>,
+    pub(super) metrics: Rc<LoadMetrics>,
     pub(super) change: Rc<PartitionCountChange>,
     /// How much of the load two clients would put on different partitions.
     pub(super) apart: Option<String>,
@@ -164,7 +164,7 @@ impl Explorer {
 
     /// Says where the bars come from.
     pub(super) fn about_bars(&self, props: &ExplorerProps) -> String {
-        match self.shown_own().filter(|_| self.has_figures()) {
+        match self.shown_own().filter(|_| self.has_metrics()) {
             None => "The keys of this run.".to_owned(),
             Some(own) if own.in_file(self.n(props)).is_some() => {
                 "Your data, in the partitions that the file names.".to_owned()
@@ -198,9 +198,9 @@ impl Explorer {
         };
         let keys = self.keys(props);
         let in_file = self.shown_own().and_then(|own| own.in_file(n));
-        let (figures, change) = (figures(keys, in_file, n, &tile), change(keys, n, m, &tile));
+        let (metrics, change) = (metrics(keys, in_file, n, &tile), change(keys, n, m, &tile));
         self.apart = partitura_scene::views::keys::clients::apart(keys, n);
-        (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
+        (self.metrics, self.change) = (Rc::new(metrics), Rc::new(change));
     }
 
     fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {

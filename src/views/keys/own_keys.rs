@@ -16,7 +16,7 @@ use yew::{Context, Html, InputEvent, TargetCast, html};
 const LONG: usize = 100_000;
 
 impl Explorer {
-    /// Above the figures.
+    /// Above the metrics.
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
             <div class="keys-source">

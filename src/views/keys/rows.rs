@@ -4,15 +4,15 @@ use super::explorer::{Explorer, ExplorerMsg};
 use super::symptom::RunSymptom;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
+use crate::components::metric::Metric;
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::symptom::Heat;
 use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
-use partitura_scene::views::keys::figures::{LoadFigures, PartitionLoad, TopKey};
+use partitura_scene::views::keys::metrics::{LoadMetrics, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
 use partitura_words::{counted, grouped};
 use web_sys::{Event, HtmlInputElement};
@@ -53,7 +53,7 @@ impl Explorer {
                         </p>
                     </div>
                 </header>
-                { rows(&self.figures, &self.key, here, before, n == run && !self.is_own) }
+                { rows(&self.metrics, &self.key, here, before, n == run && !self.is_own) }
                 { self.changing(ctx) }
                 { without_key() }
             </main>
@@ -105,10 +105,10 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
 /// If the rows are the partitions of the run, they show its symptoms.
-fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
-    let many = figures.rows.len() > SPACIOUS;
+fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
+    let many = metrics.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
-    let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), figures.fair_at);
+    let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), metrics.fair_at);
     let row = |(place, one): (usize, &PartitionLoad)| {
         let place = place as u32;
         let was = before
@@ -119,7 +119,7 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
     };
     html! {
         <ol {class} {style} data-testid="keys-rows" aria-label="Partitions">
-            { for figures.rows.iter().enumerate().map(row) }
+            { for metrics.rows.iter().enumerate().map(row) }
             if !many && here.is_some() { <li class="keys-mark" aria-hidden="true"></li> }
         </ol>
     }
@@ -175,35 +175,35 @@ impl Explorer {
                         { choice(true, "My data", "keys-own") }
                     </div>
                     if self.is_own { { self.own_part(ctx) } } else { { of_run(ctx) } }
-                    if !self.is_own || self.has_figures() { { self.figures_part(ctx) } }
+                    if !self.is_own || self.has_metrics() { { self.metrics_part(ctx) } }
                 </div>
             </section>
         }
     }
 
     /// Whether the person's own data have keys or partitions.
-    pub(super) fn has_figures(&self) -> bool {
+    pub(super) fn has_metrics(&self) -> bool {
         self.own
             .as_ref()
             .is_some_and(|own| !own.import.keys.is_empty() || !own.import.places.is_empty())
     }
 
-    fn figures_part(&self, ctx: &Context<Self>) -> Html {
-        let figures = &self.figures;
-        let more = figures.keys.saturating_sub(figures.top.len() as u64);
-        let warns = figures.heat != Heat::Cool;
+    fn metrics_part(&self, ctx: &Context<Self>) -> Html {
+        let metrics = &self.metrics;
+        let more = metrics.keys.saturating_sub(metrics.top.len() as u64);
+        let warns = metrics.heat != Heat::Cool;
         let head = headings(["Key", "Share", "Partition"]);
-        let rows: Vec<_> = figures.top.iter().map(|key| top_key(ctx, key)).collect();
+        let rows: Vec<_> = metrics.top.iter().map(|key| top_key(ctx, key)).collect();
         html! {
             <>
                 <dl class="totals keys-totals">
-                    <Figure name="Max ÷ mean" value={figures.skew.clone()} mono=true {warns} value_id="keys-skew" />
-                    <Figure name="Gini" value={figures.gini.clone()} mono=true value_id="keys-gini" />
+                    <Metric name="Max ÷ mean" value={metrics.skew.clone()} mono=true {warns} value_id="keys-skew" />
+                    <Metric name="Gini" value={metrics.gini.clone()} mono=true value_id="keys-gini" />
                 </dl>
-                if let Some(busiest) = &figures.busiest {
-                    <p class="keys-said">{ busiest }{ " A fair share is " }{ &figures.fair }{ "." }</p>
+                if let Some(busiest) = &metrics.busiest {
+                    <p class="keys-said">{ busiest }{ " A fair share is " }{ &metrics.fair }{ "." }</p>
                 }
-                if let Some(hottest) = &figures.hottest {
+                if let Some(hottest) = &metrics.hottest {
                     <p class="keys-said strong-said" data-testid="keys-hottest">{ hottest }</p>
                 }
                 <h3 class="keys-title">{ "Busiest keys" }</h3>
@@ -264,14 +264,14 @@ impl Explorer {
                     { stepper("to", "keys-m", m, 2 * MAX_PARTITIONS, &set) }
                 </header>
                 <dl class="totals keys-totals">
-                    <Figure
+                    <Metric
                         name="Keys that move"
                         value={change.keys_part.clone()}
                         note={change.keys.clone()}
                         value_id="keys-moved"
                     />
-                    <Figure name="Load that moves" value={change.load_part.clone()} />
-                    <Figure name="Your key" value={way} value_id="keys-yours" />
+                    <Metric name="Load that moves" value={change.load_part.clone()} />
+                    <Metric name="Your key" value={way} value_id="keys-yours" />
                 </dl>
                 <p>{ &change.breaks }</p>
                 if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }

@@ -2,7 +2,7 @@
 
 use crate::components::band::Band;
 use crate::components::button::button;
-use crate::components::figure::{Figure, FigureForm};
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::process_badge::{ProcessBadge, ProcessButton};
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
@@ -47,7 +47,7 @@ pub(super) fn lane(id: &'static str, name: &'static str, count: u64, words: Stri
     html! {
         <div class="q-lane">
             <span class="q-name">
-                <Figure form={FigureForm::NameFirst} {name} value={count} value_id={format!("queue-{id}")} />
+                <Metric form={MetricForm::NameFirst} {name} value={count} value_id={format!("queue-{id}")} />
             </span>
             <span class="visually-hidden">{ words }</span>
             <span class="q-cells" aria-hidden="true">{ cells }</span>

@@ -1,7 +1,7 @@
 //! The view *Queue*: the same records in a work queue, in the topic, and in share groups.
 
 mod band;
-mod figures;
+mod metrics;
 mod share;
 mod topic;
 mod work;
@@ -9,7 +9,7 @@ mod work;
 use super::ViewProps;
 use crate::components::band::BandView;
 use crate::context::{Pace, use_run, use_unless_seeking};
-use figures::figures;
+use metrics::metrics;
 use partitura_run::On;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::scene::QueueScene;
@@ -47,7 +47,7 @@ fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
                     { topic(scene, on) }
                     { shares(&scene.shares, points, on) }
                 </div>
-                { figures(&scene.rows) }
+                { metrics(&scene.rows) }
             </div>
         </BandView>
     }

@@ -2,7 +2,7 @@
 
 use super::band::{band, cell, hands, more_partitions, without};
 use crate::components::button::button;
-use crate::components::figure::Figure;
+use crate::components::metric::Metric;
 use crate::components::symptom_badge::symptom_badge;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -97,9 +97,9 @@ fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
     html! {
         <div class="q-foot">
             <dl class="q-sums">
-                <Figure name="kept" value={scene.topic.kept} value_id="log-kept" />
+                <Metric name="kept" value={scene.topic.kept} value_id="log-kept" />
                 { for scene.topic.groups.iter().map(|(group, count)| html! {
-                    <Figure name={format!("{group} processed")} value={*count} value_id={format!("group-{group}")} />
+                    <Metric name={format!("{group} processed")} value={*count} value_id={format!("group-{group}")} />
                 }) }
             </dl>
             if one { { without("One group only. For a second one from the start:", Setting::MORE_GROUPS, "billing:3", on) } }

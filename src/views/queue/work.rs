@@ -1,7 +1,7 @@
 //! Renders the band of the work queue.
 
 use super::band::{band, cell, hands, lane, times, without};
-use crate::components::figure::Figure;
+use crate::components::metric::Metric;
 use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
@@ -46,16 +46,16 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
 fn sums(queue: &WorkBand) -> Html {
     html! {
         <dl class="q-sums">
-            <Figure name="deleted" value={queue.deleted} value_id="queue-deleted" title="they cannot be read again" />
-            <Figure
+            <Metric name="deleted" value={queue.deleted} value_id="queue-deleted" title="they cannot be read again" />
+            <Metric
                 name="came back"
                 value={queue.reappeared}
                 value_id="queue-reappeared"
                 title="not acknowledged within the visibility timeout"
             />
-            <Figure name="visibility timeout" value={seconds_down(queue.timeout_us)} title={Setting::QUEUE_VISIBILITY_TIMEOUT_MS.name} />
+            <Metric name="visibility timeout" value={seconds_down(queue.timeout_us)} title={Setting::QUEUE_VISIBILITY_TIMEOUT_MS.name} />
             if queue.max_receives > 0 || queue.dead_all > 0 {
-                <Figure
+                <Metric
                     name="dead letters"
                     value={queue.dead_all}
                     value_id="queue-dead"

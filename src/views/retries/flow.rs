@@ -2,8 +2,8 @@
 
 use super::{Msg, follow};
 use crate::components::button::button;
-use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::record_chip::RecordChip;
 use crate::components::symptom_badge::symptom_badge;
 use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
@@ -29,7 +29,7 @@ fn arrow_of(arrow: &Arrow) -> Html {
     let idle = arrow.failed + arrow.followed == 0;
     html! {
         <li class={if idle { "flow-arrow idle" } else { "flow-arrow" }}>
-            <Figure form={FigureForm::ValueFirst} value={arrow.failed} name={arrow.words} />
+            <Metric form={MetricForm::ValueFirst} value={arrow.failed} name={arrow.words} />
             if arrow.followed > 0 { <span class="tabular">{ grouped(arrow.followed) }{ " followed" }</span> }
             <i aria-hidden="true"></i>
         </li>
@@ -48,8 +48,8 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
             <h3 class="mono" title={one.topic.clone()} aria-label={one.topic.clone()}>{ shown_name(one) }</h3>
             <p class="flow-about">{ &one.about }</p>
             <p class="flow-waiting">
-                <Figure
-                    form={FigureForm::ValueFirst}
+                <Metric
+                    form={MetricForm::ValueFirst}
                     value={one.waiting}
                     name={waits}
                     value_id={id.clone() + "-waiting"}
@@ -68,7 +68,7 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
             if !one.facts.is_empty() {
                 <dl class="flow-facts">
                     { for one.facts.iter().map(|(name, value)| html! {
-                        <Figure name={name.clone()} value={value.clone()} />
+                        <Metric name={name.clone()} value={value.clone()} />
                     }) }
                 </dl>
             }
@@ -97,8 +97,8 @@ fn end(column: &str, end: &ColumnExit) -> Html {
     html! {
         <li class={class}>
             { sign(icon) }
-            <Figure
-                form={FigureForm::ValueFirst}
+            <Metric
+                form={MetricForm::ValueFirst}
                 value={end.count}
                 name={end.words}
                 value_id={format!("{column}-{}", end.id)}

@@ -4,7 +4,7 @@ use super::{Msg, follow};
 use crate::components::band::Band;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
-use crate::components::figure::{Figure, FigureForm};
+use crate::components::metric::{Metric, MetricForm};
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
 use partitura_run::intent::Intent;
@@ -126,7 +126,7 @@ fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 </span>
             </span>
             <span class="retries-behind">
-                <Figure form={FigureForm::ValueFirst} value={stands.behind} name="wait behind it" value_id="behind" />
+                <Metric form={MetricForm::ValueFirst} value={stands.behind} name="wait behind it" value_id="behind" />
             </span>
         </li>
     }

@@ -20,7 +20,7 @@ use tiny_sort::stable::sort;
 pub struct FailureTable {
     /// The brokers, and then the zones. There are none if no partition has a leader.
     pub rows: Vec<FailureRow>,
-    /// Sentences about what the figures rest on.
+    /// Sentences about what the metrics rest on.
     pub notes: Vec<String>,
 }
 

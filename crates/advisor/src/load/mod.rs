@@ -215,7 +215,7 @@ impl GroupLoad {
     /// The headings of a table of groups.
     pub const COLUMNS: [&str; 6] = ["Group", "Topic", "State", "Members", "Lag", "Worst partition"];
 
-    /// What its figures mean, in sentences.
+    /// What its metrics mean, in sentences.
     pub fn sentences(&self) -> Vec<String> {
         let mut sentences = Vec::new();
         match self.state {

@@ -93,7 +93,7 @@ impl Ends<'_> {
 
     /// How many more real records a measure has counted in the changed run.
     fn more(&self, measure: &Measure) -> f64 {
-        self.after.figure(measure).saturating_sub(self.before.figure(measure)) as f64 * self.run.traffic.factor
+        self.after.metric(measure).saturating_sub(self.before.metric(measure)) as f64 * self.run.traffic.factor
     }
 
     /// `Partition 3`, or `Partitions 1 and 3`, of those whose two ends are as `is_meant` says. `None` if there is none.
@@ -122,7 +122,7 @@ impl Ends<'_> {
             "until {} back",
             for_count(brokers.len(), "the broker is", "the brokers are")
         );
-        if self.after.figure(Measure::ACTIVE_CONTROLLER) == 0
+        if self.after.metric(Measure::ACTIVE_CONTROLLER) == 0
             || !self.run.report.state.brokers.has_controller_without(brokers)
         {
             sentences.push(format!(
@@ -215,8 +215,8 @@ impl Ends<'_> {
 
     fn about_restart(&self) -> Vec<String> {
         let (restarted, unwell) = (
-            self.after.figure(Measure::RESTARTED_BROKERS),
-            self.before.figure(Measure::UNDER_REPLICATED),
+            self.after.metric(Measure::RESTARTED_BROKERS),
+            self.before.metric(Measure::UNDER_REPLICATED),
         );
         if unwell > 0 && restarted == 0 {
             let partitions = count(unwell as usize, "partition");
@@ -240,7 +240,7 @@ impl Ends<'_> {
 
     fn about_lag(&self) -> String {
         let traffic = &self.run.traffic;
-        let lag = |end: &Reading| rounded(end.figure(Measure::LAG) as f64 * traffic.factor + traffic.lag_left_out());
+        let lag = |end: &Reading| rounded(end.metric(Measure::LAG) as f64 * traffic.factor + traffic.lag_left_out());
         let again = self.more(Measure::REDELIVERED);
         let again = if again > 0.0 {
             format!(" Records that are processed twice: {}.", rounded(again))

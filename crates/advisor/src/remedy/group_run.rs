@@ -306,14 +306,14 @@ impl<'r> GroupRun<'r> {
 
 /// By how many records the lag of a run has grown.
 fn growth([first, last]: Ends) -> f64 {
-    last.figure(Measure::UNPROCESSED) as f64 - first.figure(Measure::UNPROCESSED) as f64
+    last.metric(Measure::UNPROCESSED) as f64 - first.metric(Measure::UNPROCESSED) as f64
 }
 
 pub(super) fn keeps_up(run: Ends) -> bool {
     growth(run) <= CHANCE
 }
 
-/// The effect of a cure, and its figures in words. `scale` turns the growth of a run into real records per second.
+/// The effect of a cure, and its metrics in words. `scale` turns the growth of a run into real records per second.
 pub(super) fn judge(as_it_is: Ends, cured: Ends, scale: f64) -> (Effect, String) {
     let (before, after) = (growth(as_it_is), growth(cured));
     let (was, is) = (per_second(before * scale), per_second(after * scale));

@@ -122,7 +122,7 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
     )
 }
 
-/// The effect of a cure, and its figures in words.
+/// The effect of a cure, and its metrics in words.
 pub(super) fn judge([_, as_it_is]: Ends, [_, cured]: Ends) -> (Effect, String) {
     let most = |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, most)| most);
     let (before, after, all) = (most(as_it_is), most(cured), cured.partitions.len());

@@ -86,7 +86,7 @@ pub struct PlayedCure {
 pub struct CureRun {
     /// What the cure has done.
     pub effect: Effect,
-    /// The same in a sentence, with its figures.
+    /// The same in a sentence, with its metrics.
     pub text: String,
     /// The link to both runs. It has no `#`.
     pub link: String,
@@ -192,11 +192,11 @@ impl Remedies {
             }
             for (place, (remedy, cure)) in self.remedies.iter().zip(&mut cures).enumerate() {
                 let cured = ends(outcomes.get(1 + place))?;
-                let (effect, figures) = match self.gauge {
+                let (effect, metrics) = match self.gauge {
                     Gauge::Lag { factor } => group_run::judge(as_it_is, cured, factor / self.seconds as f64),
                     Gauge::Leaders => leaders::judge(as_it_is, cured),
                 };
-                let text = in_case(&format!("{}: {figures}.", effect.words()));
+                let text = in_case(&format!("{}: {metrics}.", effect.words()));
                 let task = self.task(&format!(
                     "The left run is as it is. The right run has the fix: {}. {text} Press play, and compare them.",
                     remedy.label

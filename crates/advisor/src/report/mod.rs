@@ -64,7 +64,7 @@ impl Report {
         seconds(&self.cluster, &self.choices)
     }
 
-    /// What the figures of each of [`Report::groups`] mean. What holds for a whole group is said in its first row only.
+    /// What the metrics of each of [`Report::groups`] mean. What holds for a whole group is said in its first row only.
     pub fn about_groups(&self) -> Vec<String> {
         let mut said = HashSet::new();
         let about = |load: &GroupLoad| {

@@ -124,9 +124,9 @@ impl Harm {
     /// Whether a story has done it, by the readings at its start and at its end.
     pub fn is_done(&self, start: &Reading, end: &Reading) -> bool {
         match self.criterion {
-            Criterion::Grows(measure) => end.figure(measure) > start.figure(measure),
-            Criterion::Above(measure, limit) => end.figure(measure) > limit,
-            Criterion::Exceeds(one, other) => end.figure(one) > end.figure(other),
+            Criterion::Grows(measure) => end.metric(measure) > start.metric(measure),
+            Criterion::Above(measure, limit) => end.metric(measure) > limit,
+            Criterion::Exceeds(one, other) => end.metric(one) > end.metric(other),
             Criterion::Stops(seconds) => end.stopped_us() > seconds * 1_000_000,
         }
     }

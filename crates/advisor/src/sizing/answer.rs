@@ -1,4 +1,4 @@
-//! The result in short: a verdict, six figures, and a bar for each reason to have brokers.
+//! The result in short: a verdict, six metrics, and a bar for each reason to have brokers.
 
 use super::load::PartitionNeed;
 use super::numbers::speed;
@@ -8,7 +8,7 @@ use partitura_words::{bytes_rounded, capitalised, dollars_rounded, four_digits_r
 
 /// A main result.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SizeFigure {
+pub struct SizeMetric {
     /// `Brokers`
     pub name: &'static str,
     /// With its unit.
@@ -104,7 +104,7 @@ impl ClusterSize {
     }
 
     /// The main results.
-    pub fn figures(&self) -> [SizeFigure; 6] {
+    pub fn metrics(&self) -> [SizeMetric; 6] {
         let load = &self.load;
         let (brokers_by, partitions_by) = (self.brokers_reason(), self.partitions_reason());
         let consumers = if self.inputs.processing_ms > 0.0 {
@@ -130,7 +130,7 @@ impl ClusterSize {
             ("Network out", speed(load.network_out), incoming),
             ("Cost of retention", dollars_rounded(load.cost), "a month".to_owned()),
         ]
-        .map(|(name, value, detail)| SizeFigure { name, value, detail })
+        .map(|(name, value, detail)| SizeMetric { name, value, detail })
     }
 
     /// A bar for each resource, and one for the copies.

@@ -44,7 +44,7 @@ impl ClusterLoad {
         Self::with_rounding(given, DAY_S, |value| value)
     }
 
-    /// The load if a day has `day_s` seconds, and `round` is applied to each figure on the way.
+    /// The load if a day has `day_s` seconds, and `round` is applied to each metric on the way.
     pub(super) fn with_rounding(given: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
         let room = given.peak.max(MIN_ROOM);
         let writes = round(given.rate * given.record_bytes / given.compression);

@@ -15,7 +15,7 @@ mod size;
 mod source;
 mod whiteboard;
 
-pub use answer::{BrokerBar, SizeFigure};
+pub use answer::{BrokerBar, SizeMetric};
 pub use formulas::SizingFormula;
 pub use inputs::{InputSection, SizingInput, SizingInputs};
 pub use load::{ClusterLoad, PartitionNeed};

@@ -1,4 +1,4 @@
-//! The documents that the calculator's figures and formulas come from.
+//! The documents that the calculator's metrics and formulas come from.
 
 /// A public document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -296,7 +296,7 @@ fn a_single_controller_apart_from_the_brokers_is_named() {
 }
 
 #[test]
-fn figures_that_a_tool_prints_for_a_group_are_kept() {
+fn metrics_that_a_tool_prints_for_a_group_are_kept() {
     let state = "GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS\ng k:9092 (1) range PreparingRebalance 4";
     assert_eq!(report(&[state]).groups[0].members, Some(4));
     let rpk = "TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG MEMBER-ID CLIENT-ID HOST\nt 0 5 15 10 m c h\nt 1 - 5 \

@@ -1,7 +1,7 @@
 //! Each effect happens once.
 
 use crate::{Broken, GroupInvariant, Moment};
-use partitura_engine::apps::application::SinkFigures;
+use partitura_engine::apps::application::SinkMetrics;
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
@@ -27,7 +27,7 @@ impl GroupInvariant for Rule {
         }
         let Some(event) = last else { return Ok(()) };
         moment.count();
-        let SinkFigures { applied, repeated, .. } = focus.sink();
+        let SinkMetrics { applied, repeated, .. } = focus.sink();
         let records = self.processed.len() as u64;
         if repeated > 0 || applied != records {
             let message =

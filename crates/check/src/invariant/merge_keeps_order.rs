@@ -31,8 +31,8 @@ impl GroupInvariant for Rule {
             return Ok(());
         }
         moment.count();
-        if let Some(figures) = reads.merge_figures(moment.world.now()) {
-            let accounted = figures.released + figures.held + figures.duplicates;
+        if let Some(metrics) = reads.merge_metrics(moment.world.now()) {
+            let accounted = metrics.released + metrics.held + metrics.duplicates;
             if accounted != self.processed {
                 let message = format!(
                     "{} records came to the merge step, and it knows of {accounted}",

@@ -4,7 +4,7 @@ use crate::{Checker, Waiver};
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 
-/// Finds records of a group that no figure of the report counts, and records that were lost after a failure although
+/// Finds records of a group that no metric of the report counts, and records that were lost after a failure although
 /// Kafka promises to keep them.
 pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     let (balance, group) = (focus.balance()?, focus.group().name());

@@ -435,7 +435,7 @@ fn skips(world: Focus) -> bool {
 }
 
 fn unmerged(world: Focus) -> Option<String> {
-    let held = world.reads().merge_figures(world.now())?.held;
+    let held = world.reads().merge_metrics(world.now())?.held;
     // With acks=1 an acknowledged record can be lost. The merge step then holds the records after it for ever.
     (held > 0 && world.ledger().lost_of_producers() == 0).then(|| format!("the merge step still holds {held} records"))
 }
@@ -447,9 +447,9 @@ fn unkept(focus: Focus, checker: &Checker) -> Option<String> {
     let of_producers = (focus.topic().producer.acks != Acks::All)
         .then_some(Waiver::Settings)
         .or_else(|| producers.find_map(|producer| history.transactions().coordinator_loss_of(producer)));
-    (0..).zip(focus.ledger_by_partition()).find_map(|(index, figures)| {
+    (0..).zip(focus.ledger_by_partition()).find_map(|(index, metrics)| {
         let id = topic.partition_at(index);
-        let lost = figures.lost_of_producers();
+        let lost = metrics.lost_of_producers();
         let is_wrong = checker.applies("acknowledged-are-kept", of_producers.or(history.loss(id))) && lost > 0;
         is_wrong.then(|| {
             format!(

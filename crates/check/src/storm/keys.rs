@@ -231,7 +231,7 @@ mod tests {
                 }
                 last = world.trace().count();
             }
-            let merged = world.first().reads().merge_figures(world.now()).unwrap_or_default();
+            let merged = world.first().reads().merge_metrics(world.now()).unwrap_or_default();
             here[3] = merged.most_held > 0;
             here[4] = merged.given_up > 0;
             here[5] = world.first().reads().most_partials() > 1;

@@ -136,9 +136,9 @@ pub(super) fn has_consumer(group: Option<Focus>) -> bool {
 /// Each message of another broker is processed, a dead letter or refused, if a consumer may get it.
 fn undelivered(world: &World, product: System) -> Option<String> {
     let broker = world.other_broker(product)?;
-    let (figures, waiting) = (broker.figures(), broker.waiting());
+    let (metrics, waiting) = (broker.metrics(), broker.waiting());
     let is_served = broker.consumers().iter().any(OtherConsumer::is_up);
-    let is_lost = figures.processed() + figures.dead + figures.dropped + waiting < figures.published;
+    let is_lost = metrics.processed() + metrics.dead + metrics.dropped + waiting < metrics.published;
     (is_lost || is_served && waiting > 0)
-        .then(|| format!("{} has {waiting} messages that wait: {figures:?}", product.name()))
+        .then(|| format!("{} has {waiting} messages that wait: {metrics:?}", product.name()))
 }

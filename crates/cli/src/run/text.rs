@@ -21,7 +21,7 @@ pub(super) fn of(summary: &Summary) -> String {
     if !text.is_empty() {
         text.push('\n');
     }
-    text += &figures(summary);
+    text += &metrics(summary);
     for asked in summary.questions.iter().flatten() {
         let choice = asked
             .choice
@@ -44,7 +44,7 @@ fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-fn figures(summary: &Summary) -> String {
+fn metrics(summary: &Summary) -> String {
     let seconds = format_seconds(summary.until_us);
     let mut text = format!(
         "{}, seed {}, {seconds} s of virtual time\n",

@@ -134,7 +134,7 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
                 status.code().and_then(|code| code.try_into().ok()).unwrap_or(1),
             ))
         }
-        None if served.verdict.report.figures.outcomes.lost > 0 => Err(Failure::NotAsPromised),
+        None if served.verdict.report.metrics.outcomes.lost > 0 => Err(Failure::NotAsPromised),
         None => printed,
     }
 }

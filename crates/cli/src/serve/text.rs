@@ -11,17 +11,17 @@ use std::fmt::Display;
 const NAMED: usize = 5;
 
 pub(super) fn of(verdict: &ServeVerdict) -> String {
-    let (report, figures) = (&verdict.report, verdict.report.figures);
-    let mut lines = vec![line("acknowledged", figures.acknowledged)];
-    let repeats = |how: Repeat| line(how.words(), format!("{} ({})", figures.repeats(how), how.about()));
-    lines.push(line(DeliveryOutcome::Lost.words(), figures.outcomes.lost));
-    lines.extend(named(&report.lost_records, figures.outcomes.lost));
+    let (report, metrics) = (&verdict.report, verdict.report.metrics);
+    let mut lines = vec![line("acknowledged", metrics.acknowledged)];
+    let repeats = |how: Repeat| line(how.words(), format!("{} ({})", metrics.repeats(how), how.about()));
+    lines.push(line(DeliveryOutcome::Lost.words(), metrics.outcomes.lost));
+    lines.extend(named(&report.lost_records, metrics.outcomes.lost));
     lines.push(repeats(Repeat::Retry));
-    lines.extend(named(&report.records_stored_twice, figures.outcomes.stored_twice));
+    lines.extend(named(&report.records_stored_twice, metrics.outcomes.stored_twice));
     lines.extend([Repeat::SameTimestamp, Repeat::NewTimestamp].map(repeats));
-    lines.push(line("never fetched", figures.never_fetched));
-    if figures.sent_without_acks > 0 {
-        let (sent, missing) = (figures.sent_without_acks, figures.missing_without_acks);
+    lines.push(line("never fetched", metrics.never_fetched));
+    if metrics.sent_without_acks > 0 {
+        let (sent, missing) = (metrics.sent_without_acks, metrics.missing_without_acks);
         lines.push(line(
             "with acks=0",
             format!("{sent} sent, {missing} of them not stored"),

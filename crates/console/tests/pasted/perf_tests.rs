@@ -1,9 +1,9 @@
-//! The figures of the performance tests follow from the simulated cluster.
+//! The metrics of the performance tests follow from the simulated cluster.
 
 use crate::Typist;
 
 /// The number before these words in the summary.
-fn figure(printed: &str, words: &str) -> f64 {
+fn metric(printed: &str, words: &str) -> f64 {
     let summary = printed.lines().find(|line| line.ends_with("99.9th.")).expect(printed);
     let (before, _) = summary.split_once(words).expect(summary);
     before.split_whitespace().last().unwrap().parse().unwrap()
@@ -19,7 +19,7 @@ fn test(typist: &mut Typist, options: &str) -> String {
 fn the_records_are_sent_at_the_rate_and_are_in_the_log() {
     let mut typist = Typist::new();
     let printed = test(&mut typist, "--num-records 1200 --throughput 100");
-    assert!((99.0..101.0).contains(&figure(&printed, "records/sec")), "{printed}");
+    assert!((99.0..101.0).contains(&metric(&printed, "records/sec")), "{printed}");
     assert_eq!(printed.matches("ms max latency.\n").count(), 2, "{printed}");
     assert!(
         typist
@@ -38,7 +38,7 @@ fn latency_follows_acks_and_linger() {
     let mut typist = Typist::new();
     let [none, leader, all, lingering] = ["acks=0", "acks=1", "acks=all", "linger.ms=200"].map(|property| {
         let options = format!("--num-records 200 --throughput 100 --command-property {property}");
-        figure(&test(&mut typist, &options), "ms avg")
+        metric(&test(&mut typist, &options), "ms avg")
     });
     assert!(
         none < leader && leader < all && all < 50.0 && lingering > 90.0,
@@ -54,8 +54,8 @@ fn a_small_buffer_holds_the_thread_back() {
             &mut typist,
             &format!("--num-records 50000 --throughput -1 --command-property buffer.memory={bytes}"),
         );
-        assert_eq!(figure(&printed, "records sent") as u32, 50_000);
-        figure(&printed, "ms avg")
+        assert_eq!(metric(&printed, "records sent") as u32, 50_000);
+        metric(&printed, "ms avg")
     });
     assert!(small * 5.0 < large, "{small} {large}");
 }
@@ -72,8 +72,8 @@ fn a_dead_leader_shows_in_the_latency() {
     other.enter("docker kill kafka1");
     other.poll(&mut typist.world);
     let printed = typist.paste("");
-    assert!(figure(&printed, "ms max") > 5_000.0, "{printed}");
-    assert_eq!(figure(&printed, "records sent") as u32, 300);
+    assert!(metric(&printed, "ms max") > 5_000.0, "{printed}");
+    assert_eq!(metric(&printed, "records sent") as u32, 300);
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn a_huge_test_is_cut_and_says_so() {
         printed.contains("This test sends 1000000 of the 50000000 records"),
         "{printed}"
     );
-    assert_eq!(figure(&printed, "records sent") as u32, 1_000_000);
+    assert_eq!(metric(&printed, "records sent") as u32, 1_000_000);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Why records never reach a database. The figures at the end of the run say where they were lost, and the settings of
+//! Why records never reach a database. The metrics at the end of the run say where they were lost, and the settings of
 //! that place give the words.
 
 use super::arrivals::Arrivals;

@@ -38,7 +38,7 @@ pub use hint::{Cause, HINTS, Hint};
 pub use partitura_advisor::Objection;
 pub use replay::Replay;
 pub use terms::{demand_terms, given_terms};
-pub use verdict::{DemandState, DemandVerdict, flaw_figure};
+pub use verdict::{DemandState, DemandVerdict, flaw_metric};
 
 use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;

@@ -1,4 +1,4 @@
-//! The verdict on each demand, in words and figures.
+//! The verdict on each demand, in words and metrics.
 
 use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
@@ -25,8 +25,9 @@ pub enum DemandState {
 pub struct DemandVerdict {
     /// Whether it is met.
     pub state: DemandState,
-    /// The start of the sentence of a failed demand, with its figure: `14 s late`. Otherwise it is empty.
-    pub figure: String,
+    /// The start of the sentence of a failed demand, with its metric: `14 s late`. Otherwise it is empty.
+    #[serde(rename = "figure")]
+    pub metric: String,
     /// The rest of the sentence.
     pub rest: String,
     /// Its runs so far.
@@ -46,7 +47,7 @@ impl DemandVerdict {
     /// The whole sentence.
     #[must_use]
     pub fn sentence(&self) -> String {
-        format!("{}{}", self.figure, self.rest)
+        format!("{}{}", self.metric, self.rest)
     }
 
     /// The hint for its cause, followed by that of the demand's author. `None` if it has not failed, or has neither.
@@ -66,7 +67,7 @@ impl DemandVerdict {
 
 /// The name of a flaw as a label, and an amount of it: `Late by` and `14 s`.
 #[must_use]
-pub fn flaw_figure(report: &FlawReport, amount: u64) -> (&'static str, String) {
+pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
     let label = match report.flaw {
         Flaw::Late => return ("Late by", time_down(amount)),
         Flaw::Lost if report.still_waits => "Stuck on the way",
@@ -126,7 +127,7 @@ impl Examination {
     fn on_cost(&self, most: u64) -> DemandVerdict {
         let cost = self.design.cost();
         let (total, parts) = (dollars(cost.total), cost.parts());
-        let (state, figure, rest) = match cost.total <= most {
+        let (state, metric, rest) = match cost.total <= most {
             true => (DemandState::Met, String::new(), format!("{total} for {parts}.")),
             false => (
                 DemandState::Failed,
@@ -136,7 +137,7 @@ impl Examination {
         };
         DemandVerdict {
             state,
-            figure,
+            metric,
             rest,
             runs: 0,
             failed_runs: 0,
@@ -158,14 +159,14 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
         .filter_map(|(outcome, finding)| Some(((*outcome, *finding), finding.failure.as_ref()?)));
     let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
     let (runs, failed_runs) = (findings.len(), failures.count());
-    let (state, figure, rest) = match worst {
+    let (state, metric, rest) = match worst {
         Some((_, report)) => {
             let share = match runs {
                 1 => String::new(),
                 _ => format!(" (in {failed_runs} of {})", counted(runs as u64, "run")),
             };
             let rest = format!("{}{share}: {}.", allowed(report), report.cause.words);
-            (DemandState::Failed, figure(challenge, report), rest)
+            (DemandState::Failed, metric(challenge, report), rest)
         }
         None if runs < wanted => (
             DemandState::Open,
@@ -177,7 +178,7 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
     let replay = worst.map(|((outcome, finding), _)| Replay::new(challenge, outcome, finding));
     DemandVerdict {
         state,
-        figure,
+        metric,
         rest,
         runs,
         failed_runs,
@@ -187,7 +188,7 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
     }
 }
 
-fn figure(challenge: &Challenge, report: &FlawReport) -> String {
+fn metric(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
         Flaw::Lost if report.still_waits => format!("{records} still missing after {}", time_exact(PATIENCE_US)),
@@ -233,7 +234,7 @@ fn allowed(report: &FlawReport) -> String {
     }
 }
 
-/// The figures of a demand that is met.
+/// The metrics of a demand that is met.
 fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
     let amount = |flaw| amounts.get(&flaw).copied().unwrap_or(0);
     let counts = [

@@ -179,10 +179,10 @@ fn snail(centre: Point, radius: f64) -> [Shape; 3] {
     [
         Ink::Warn
             .stroke(2.0 * pen)
-            .path(PathData::figure(centre, radius, &body)),
+            .path(PathData::metric(centre, radius, &body)),
         Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(shell, 0.68 * radius),
         Ink::Panel
             .stroke(pen)
-            .path(PathData::figure(shell, 0.53 * radius, &spiral)),
+            .path(PathData::metric(shell, 0.53 * radius, &spiral)),
     ]
 }

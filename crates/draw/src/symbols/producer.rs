@@ -6,7 +6,7 @@ use crate::{Ink, PathData, Point, Rect, Shape};
 /// A paper plane that reaches `radius` to each side, and flies to the right. With a negative radius it flies to the left.
 pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let wing =
-        |side: f64| PathData::figure(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed();
+        |side: f64| PathData::metric(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed();
     [
         ink.fill().path(wing(-radius.signum())),
         ink.fill().faded(0.7).path(wing(radius.signum())),

@@ -19,7 +19,7 @@ mod retries;
 mod share_balance;
 mod share_groups;
 mod snapshot;
-mod system_figures;
+mod system_metrics;
 mod transactions;
 mod view;
 
@@ -31,9 +31,9 @@ pub use group_waits::GroupWaits;
 pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};
 pub use merge::MergedSubject;
 pub use quorum::QuorumReplica;
-pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
+pub use retries::{EffectMetrics, FailedView, RetriesView, TierView};
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
-pub use system_figures::DatabaseAgreement;
+pub use system_metrics::DatabaseAgreement;
 pub use view::{
     BrokerView, ClusterView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView,
     LastSentView, MemberView, OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView,

@@ -1,6 +1,6 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
-use crate::apps::application::{Role, SinkFigures};
+use crate::apps::application::{Role, SinkMetrics};
 use crate::apps::consumer_app::{ConsumerApp, FailedCopy};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::client::consumer::ConsumerState;
@@ -72,7 +72,7 @@ pub struct FailedView {
 
 /// Side effects of a group's processing, counted per record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct EffectFigures {
+pub struct EffectMetrics {
     /// Effects that happened, each counted once.
     pub applied: u64,
     /// Effects that happened again.
@@ -134,26 +134,26 @@ impl Focus<'_> {
 
     /// Side effects of the group, including its retry topics and its work in the other region.
     #[must_use]
-    pub fn effects(&self) -> EffectFigures {
-        let figures = self.sink_in_all_regions();
+    pub fn effects(&self) -> EffectMetrics {
+        let metrics = self.sink_in_all_regions();
         let never = self.missed().total();
-        EffectFigures {
-            applied: figures.applied,
-            repeated: figures.repeated,
-            ignored: figures.ignored,
+        EffectMetrics {
+            applied: metrics.applied,
+            repeated: metrics.repeated,
+            ignored: metrics.ignored,
             lost: never.records,
             skipped_by_reset: never.skipped_by_reset,
         }
     }
 
     /// The counters of the group's sink for the topic's records. Both regions write to the same sink.
-    pub(crate) fn sink_in_all_regions(&self) -> SinkFigures {
+    pub(crate) fn sink_in_all_regions(&self) -> SinkMetrics {
         let (here, Some(there)) = (self.sink(), self.in_west().and_then(Focus::applied)) else {
             return self.sink();
         };
-        let (both, there) = (self.applied().map_or(0, |here| here.common(there)), there.figures());
+        let (both, there) = (self.applied().map_or(0, |here| here.common(there)), there.metrics());
         let ignored = if self.group().downstream.dedup { both } else { 0 };
-        SinkFigures {
+        SinkMetrics {
             applied: here.applied + there.applied - both,
             repeated: here.repeated + there.repeated + both - ignored,
             ignored: here.ignored + there.ignored + ignored,
@@ -161,13 +161,13 @@ impl Focus<'_> {
     }
 
     /// The counters of the group's sink for the topic, in this region.
-    pub fn sink(&self) -> SinkFigures {
+    pub fn sink(&self) -> SinkMetrics {
         let subscription = self
             .setup
             .topics_of(self.group)
             .iter()
             .position(|topic| *topic == self.topic);
-        self.downstreams[self.group].figures(subscription.unwrap_or(0))
+        self.downstreams[self.group].metrics(subscription.unwrap_or(0))
     }
 
     fn open_apps(&self) -> impl Iterator<Item = &ConsumerApp> {

@@ -1,4 +1,4 @@
-//! A run, seen from one topic and one group that reads it. Views and figures are those of a focus.
+//! A run, seen from one topic and one group that reads it. Views and metrics are those of a focus.
 
 use super::World;
 use crate::apps::application::Role;

@@ -30,7 +30,7 @@ pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
 pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use external::{
-    ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport,
+    ExternalClientReport, ExternalMetrics, ExternalRecordReport, ExternalReport, ExternalTopicReport,
     InjectedErrorReport, RealMember, RealRecordPlace,
 };
 pub use focus::{Focus, Selection};

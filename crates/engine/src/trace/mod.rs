@@ -41,9 +41,9 @@ pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, Span
 pub(crate) use groups::Groups;
 pub use journeys::{JourneyStep, JourneyWhat};
 pub(crate) use latency::LatencyHistogram;
-pub use ledger::{DeliveryOutcome, LedgerColumn, LedgerFigures, LedgerLine, OutcomeCounts, Repeat};
+pub use ledger::{DeliveryOutcome, LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts, Repeat};
 pub(crate) use ledger::{Ledger, SlowestAck};
-pub(crate) use merge::MergeFigures;
+pub(crate) use merge::MergeMetrics;
 pub use partials::PartialCount;
 pub use permission::{Permission, ResourceName};
 pub use readable::{Names, readable};

@@ -2,7 +2,7 @@
 //! application that counts clicks and sees only the keys of its records.
 //!
 //! If a subject has several keys, no single count has its total: a reader must fetch all counts and add them up. That
-//! is the cost of salting for readers. The counts are stored, and not derived from other figures, so that a check can
+//! is the cost of salting for readers. The counts are stored, and not derived from other metrics, so that a check can
 //! compare their sum with the sent records.
 
 use crate::base::{KeyId, NodeId, grown};

@@ -4,7 +4,7 @@ use super::journeys::Journeys;
 use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
-use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
+use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeMetrics};
 use crate::base::{ErrorCode, KeyId, Micros, PartitionId, TopicId, grown};
 use crate::local_call::Destination;
 use crate::wire::Api;
@@ -153,10 +153,10 @@ impl Reads {
         }
     }
 
-    /// Figures of the merge step at `now`; `None` without a merge step.
+    /// Metrics of the merge step at `now`; `None` without a merge step.
     #[must_use]
-    pub fn merge_figures(&self, now: Micros) -> Option<MergeFigures> {
-        self.merge.as_ref().map(|merge| merge.figures(now))
+    pub fn merge_metrics(&self, now: Micros) -> Option<MergeMetrics> {
+        self.merge.as_ref().map(|merge| merge.metrics(now))
     }
 
     /// Number of records about a subject that the merge step holds.

@@ -3,7 +3,7 @@
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{Fact, LedgerColumn, LedgerFigures, ProcessFault};
+use partitura_engine::trace::{Fact, LedgerColumn, LedgerMetrics, ProcessFault};
 use partitura_engine::wire::Acks;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -32,7 +32,7 @@ pub(crate) struct Cluster {
 
 /// What came of it.
 pub(crate) struct Told {
-    pub(crate) ledger: LedgerFigures,
+    pub(crate) ledger: LedgerMetrics,
     /// From `send()` to the acknowledgement.
     pub(crate) longest_ack_us: Micros,
     /// From `send()` to the acknowledgement or the error.

@@ -68,7 +68,7 @@ fn all_assignors_assign_as_in_kafka() {
             tally.case(&case.id, &true, &true);
         } else {
             alike += 1;
-            tally.case(&case.id, &expected_figures(&case), &figures(&case, &got));
+            tally.case(&case.id, &expected_metrics(&case), &metrics(&case, &got));
         }
     }
     tally.finish_with(&format!(
@@ -133,7 +133,7 @@ fn names(assigned: Vec<(&str, u32)>) -> Vec<String> {
 }
 
 /// What all outcomes of a case have in common, in words.
-fn expected_figures(case: &Case) -> Vec<String> {
+fn expected_metrics(case: &Case) -> Vec<String> {
     let metrics = &case.metrics;
     let spread = (metrics.max, metrics.min);
     describe(
@@ -145,7 +145,7 @@ fn expected_figures(case: &Case) -> Vec<String> {
     )
 }
 
-fn figures(case: &Case, got: &Assignment) -> Vec<String> {
+fn metrics(case: &Case, got: &Assignment) -> Vec<String> {
     let shares = || got.values().map(Vec::len);
     let lost = case
         .members
@@ -156,14 +156,14 @@ fn figures(case: &Case, got: &Assignment) -> Vec<String> {
 }
 
 fn describe(case: &Case, total: usize, spread: (usize, usize), lost: usize, legal: bool) -> Vec<String> {
-    let mut figures = vec![format!("{total} assigned"), format!("legal: {legal}")];
+    let mut metrics = vec![format!("{total} assigned"), format!("legal: {legal}")];
     if case.metrics.spread_same_in_all_outcomes {
-        figures.push(format!("{} to {}", spread.1, spread.0));
+        metrics.push(format!("{} to {}", spread.1, spread.0));
     }
     if case.metrics.lost_same_in_all_outcomes {
-        figures.push(format!("{lost} lost"));
+        metrics.push(format!("{lost} lost"));
     }
-    figures
+    metrics
 }
 
 /// Each partition has one owner at most, who subscribes to its topic.

@@ -1,4 +1,4 @@
-//! The second part of a mock interview: one back-of-the-envelope estimate, from the figures of its challenge.
+//! The second part of a mock interview: one back-of-the-envelope estimate, from the metrics of its challenge.
 
 use crate::{MockInterview, plan_of};
 use partitura_design::judge::Design;
@@ -16,7 +16,7 @@ const SECONDS_PER_DAY: u64 = 86_400;
 pub struct Estimate {
     /// What the interviewer asks.
     pub question: &'static str,
-    /// All figures that the answer depends on, in sentences.
+    /// All metrics that the answer depends on, in sentences.
     pub facts: String,
     /// The unit of the answer.
     pub unit: &'static str,

@@ -5,7 +5,7 @@ mod read;
 
 pub use effect::{ControlChange, ControlEffect};
 
-use crate::{Checkpoint, Figure, Speed, Text};
+use crate::{Checkpoint, Metric, Speed, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
@@ -26,7 +26,7 @@ pub struct Control {
     /// makes the change at the moment of the use.
     pub from_us: Option<Micros>,
     /// The number to watch after a use, in place of that of the step.
-    pub figure: Option<Figure>,
+    pub metric: Option<Metric>,
     /// What the page says after a use: the one that holds.
     pub outcomes: Vec<Outcome>,
     /// How long a change needs to show its outcome, in virtual time.
@@ -64,11 +64,11 @@ pub struct Outcome {
     pub when: Vec<Checkpoint>,
 }
 
-/// The values at a use of the control, from which its figure and its outcomes count.
+/// The values at a use of the control, from which its metric and its outcomes count.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControlCounts {
-    /// That of the figure, if the control has one.
-    pub figure: Option<u64>,
+    /// That of the metric, if the control has one.
+    pub metric: Option<u64>,
     /// For each outcome, those of its checkpoints.
     outcomes: Vec<Vec<u64>>,
 }
@@ -83,12 +83,12 @@ impl Control {
         }
     }
 
-    /// The current values of all that its figure and its outcomes look at.
+    /// The current values of all that its metric and its outcomes look at.
     #[must_use]
     pub fn counts(&self, world: &World) -> ControlCounts {
         let of_outcome = |outcome: &Outcome| outcome.when.iter().map(|when| when.observe(world)).collect();
         ControlCounts {
-            figure: self.figure.as_ref().map(|figure| figure.observe.observe(world)),
+            metric: self.metric.as_ref().map(|metric| metric.observe.observe(world)),
             outcomes: self.outcomes.iter().map(of_outcome).collect(),
         }
     }

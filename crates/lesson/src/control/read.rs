@@ -7,7 +7,7 @@ use crate::file::faults::{Faults, Told};
 use crate::file::reader::{Table, Value};
 use crate::glossary::Glossary;
 use crate::target::Known;
-use crate::{Figure, Speed};
+use crate::{Metric, Speed};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::check_key;
 use std::ops::Range;
@@ -58,9 +58,9 @@ impl Control {
             at_us if (clip.start..=clip.end).contains(&at_us) => Ok(at_us),
             _ => Err(from.error("from must be a moment of the step's clip".to_owned())),
         });
-        let figure = table.get("figure").map(|value| {
-            let mut figure = faults.take(value.table("a figure"))?;
-            Figure::read(&mut figure, step, known, faults)
+        let metric = table.get("figure").map(|value| {
+            let mut metric = faults.take(value.table("a figure"))?;
+            Metric::read(&mut metric, step, known, faults)
         });
         let outcomes = table.get("outcomes").map(|value| {
             let tables = faults.take(value.tables("an outcome"))?;
@@ -90,7 +90,7 @@ impl Control {
             speed: Speed::Permille(permille),
             run_us,
             from_us: from_us?,
-            figure: figure.transpose()?,
+            metric: metric.transpose()?,
             outcomes,
             after_us,
         })

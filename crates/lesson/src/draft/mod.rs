@@ -6,10 +6,10 @@
 mod comments;
 mod control;
 mod field;
-mod figure;
 mod keys;
 mod list;
 mod marks;
+mod metric;
 mod mistake;
 mod path;
 mod picture;

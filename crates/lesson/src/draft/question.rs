@@ -157,7 +157,7 @@ impl Draft {
 
     /// Changes what a checkpoint counts. Its bounds stay.
     pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &Counted) {
-        self.rename_figure(checkpoint, counted);
+        self.rename_metric(checkpoint, counted);
         self.set_text(&checkpoint.key("observe"), &counted.observe);
         self.set_text(&checkpoint.key("topic"), &counted.topic);
         self.set_text(&checkpoint.key("group"), &counted.group);

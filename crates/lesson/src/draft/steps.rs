@@ -117,7 +117,7 @@ impl Draft {
         self.renumber(&others);
     }
 
-    /// Whether a step has highlights, a figure, skips, shown events or checkpoints.
+    /// Whether a step has highlights, a metric, skips, shown events or checkpoints.
     #[must_use]
     pub fn has_marks_and_checks(&self, step: usize) -> bool {
         MARKS_AND_CHECKS

@@ -6,7 +6,7 @@ use super::parse::Context;
 use super::reader::{Table, Value};
 use crate::ask::Ask;
 use crate::checkpoint::Checkpoint;
-use crate::figure::Figure;
+use crate::metric::Metric;
 use crate::shown_event::ShownEvent;
 use crate::target::{Known, Target};
 use crate::{Control, Details, IntendedSymptoms, Pointer, Step, clip, view};
@@ -110,9 +110,9 @@ fn read_step(
     let shows = table
         .get("shows")
         .map(|value| ShownEvent::read_all(&value, &during, faults));
-    let figure = table.get("figure").map(|value| {
-        let mut figure = faults.take(value.table("a figure"))?;
-        Figure::read(&mut figure, number, &during, faults)
+    let metric = table.get("figure").map(|value| {
+        let mut metric = faults.take(value.table("a figure"))?;
+        Metric::read(&mut metric, number, &during, faults)
     });
     let highlight = read_highlight(table, &during, &clip, faults);
     let ask = table.get("ask").map(|value| {
@@ -146,7 +146,7 @@ fn read_step(
         skips: skips?.unwrap_or_default(),
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
-        figure: figure.transpose()?,
+        metric: metric.transpose()?,
         control: control.transpose()?,
         highlight,
         checkpoints: checkpoints?,

@@ -127,7 +127,7 @@ impl Level {
     }
 }
 
-/// A figure that the run of a question must show.
+/// A metric that the run of a question must show.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProofCheckpoint {
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_question_with_two_runs_chooses_figures() {
+    fn only_a_question_with_two_runs_chooses_metrics() {
         let mut question = sample::bank().find("a1").unwrap().clone();
         assert_eq!(question.compared_measures(), None);
         question.expect[0].right = true;

@@ -318,13 +318,13 @@ fn a_topic_that_is_created_again_starts_from_nothing() {
     typist.out("kafka-topics $B --delete --topic events\nact stop:b1\nsleep 8\nact start:b1\nsleep 15");
     assert_eq!(typist.out("kafka-topics $B --list --exclude-internal"), "\n");
     typist.out("kafka-topics $B --create --topic events --partitions 3 --replication-factor 3\nsleep 20");
-    let figure = |name| {
+    let metric = |name| {
         Measure::named(name)
             .unwrap()
             .read(typist.run.world().first(), None, None)
     };
-    assert!((900..=1_050).contains(&figure("processed")), "{}", figure("processed"));
-    assert_eq!(figure("lost"), 0);
+    assert!((900..=1_050).contains(&metric("processed")), "{}", metric("processed"));
+    assert_eq!(metric("lost"), 0);
 }
 
 /// Lines for the storm. `T` is a topic, `G` a group, and `N` a number.

@@ -1,4 +1,4 @@
-//! A whole run as a file: its events as JSON Lines, or its figures as CSV. The columns of the CSV are the
+//! A whole run as a file: its events as JSON Lines, or its metrics as CSV. The columns of the CSV are the
 //! engine's [`Measure`]s.
 //!
 //! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in
@@ -18,7 +18,7 @@ pub enum ExportFormat {
     /// One event a line, as `partitura run --trace` writes them.
     Trace,
     /// A column for each measure. A line for each second, for the moment on the page, and for the end.
-    Figures,
+    Metrics,
 }
 
 impl ExportFormat {
@@ -27,7 +27,7 @@ impl ExportFormat {
     pub fn extension(self) -> &'static str {
         match self {
             Self::Trace => "jsonl",
-            Self::Figures => "csv",
+            Self::Metrics => "csv",
         }
     }
 
@@ -36,7 +36,7 @@ impl ExportFormat {
     pub fn media_type(self) -> &'static str {
         match self {
             Self::Trace => "application/jsonl",
-            Self::Figures => "text/csv",
+            Self::Metrics => "text/csv",
         }
     }
 }
@@ -53,7 +53,7 @@ pub struct Export {
     written: EventId,
     shown_us: Micros,
     end_us: Micros,
-    /// The moment of the next line of figures; `None` when the file is complete.
+    /// The moment of the next line of metrics; `None` when the file is complete.
     line_us: Option<Micros>,
 }
 
@@ -63,7 +63,7 @@ const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
     /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
-    /// `shown_us` is the moment on the page, and `selection` what the figures are about.
+    /// `shown_us` is the moment on the page, and `selection` what the metrics are about.
     /// `Err` says why the run cannot be played.
     pub fn new(
         plan: Plan,
@@ -107,8 +107,8 @@ impl Export {
             self.world.command(&action.command);
             self.done += 1;
         } else if is_there {
-            if self.format == ExportFormat::Figures {
-                text = self.figures();
+            if self.format == ExportFormat::Metrics {
+                text = self.metrics();
             }
             let goal_us = if line_us < self.shown_us {
                 self.shown_us
@@ -128,7 +128,7 @@ impl Export {
     }
 
     /// The line of this moment. The first one has the header before it.
-    fn figures(&self) -> String {
+    fn metrics(&self) -> String {
         let measures: Vec<&Measure> = Measure::all()
             .filter(|measure| !matches!(measure.of, MeasureScope::Partition | MeasureScope::Key))
             .collect();
@@ -182,9 +182,9 @@ mod tests {
     }
 
     #[test]
-    fn the_figures_have_each_second_and_the_moment_on_the_page() {
+    fn the_metrics_have_each_second_and_the_moment_on_the_page() {
         let run = changed_run(7_250_000);
-        let file = file(&run, ExportFormat::Figures);
+        let file = file(&run, ExportFormat::Metrics);
         let mut reader = csv::Reader::from_reader(file.as_bytes());
         let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
         assert_eq!((lines.len(), lines[8][0], lines[41][0]), (42, 7_250_000, 40_000_000));

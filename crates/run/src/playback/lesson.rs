@@ -195,20 +195,20 @@ impl Playback {
         actions.any(|action| action.command == Command::HoldScript)
     }
 
-    /// Name and value of the figure of the open step. It is hidden until the question is answered.
-    pub fn figure(&self) -> Option<(&str, String)> {
+    /// Name and value of the metric of the open step. It is hidden until the question is answered.
+    pub fn metric(&self) -> Option<(&str, String)> {
         let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
         let step = self.step().filter(|_| is_told)?;
-        let of_control = step.control.as_ref().and_then(|control| control.figure.as_ref());
-        let (figure, counted) = match of_control.zip(self.control.used.as_ref()) {
-            Some((figure, (_, counts))) => (figure, counts.as_ref().and_then(|counts| counts.figure)),
-            None => (step.figure.as_ref()?, self.counted),
+        let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
+        let (metric, counted) = match of_control.zip(self.control.used.as_ref()) {
+            Some((metric, (_, counts))) => (metric, counts.as_ref().and_then(|counts| counts.metric)),
+            None => (step.metric.as_ref()?, self.counted),
         };
-        let value = figure.value(counted, self.run().world())?;
-        if figure.observe.is_vacant(self.run().world()) {
-            return Some((&figure.name, "none".to_owned()));
+        let value = metric.value(counted, self.run().world())?;
+        if metric.observe.is_vacant(self.run().world()) {
+            return Some((&metric.name, "none".to_owned()));
         }
-        Some((&figure.name, in_words(value, figure.observe.observe.unit)))
+        Some((&metric.name, in_words(value, metric.observe.observe.unit)))
     }
 
     /// Whether the summary of the lesson is shown in place of its last step.
@@ -307,7 +307,7 @@ impl Playback {
             return;
         };
         let world = self.runs.left.world();
-        let counted = step.figure.as_ref().map(|figure| figure.observe.observe(world));
+        let counted = step.metric.as_ref().map(|metric| metric.observe.observe(world));
         let (ask, has_clip) = (step.ask.clone(), step.run_us.is_some());
         self.counted = counted;
         let Some(ask) = ask else { return };

@@ -46,7 +46,7 @@ pub struct Playback {
     is_lesson: bool,
     /// The details of the step that an author is writing.
     drafted: Option<DraftedStep>,
-    /// The figure of the step at the start of the clip.
+    /// The metric of the step at the start of the clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
     control: control::ControlState,

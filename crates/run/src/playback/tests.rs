@@ -384,12 +384,12 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
 
     does(&mut playback, Intent::Answer(Given::Choice(0)));
     does(&mut playback, Intent::Scrub(0.25));
-    let figure = playback.figure().map(|(_, value)| value);
-    assert!(figure.is_some() && playback.moment() == 10 * SECOND);
+    let metric = playback.metric().map(|(_, value)| value);
+    assert!(metric.is_some() && playback.moment() == 10 * SECOND);
     does(&mut playback, Intent::Scrub(0.5));
     assert_eq!((playback.step_number(), playback.moment()), (2, 20 * SECOND));
     does(&mut playback, Intent::Scrub(0.25));
-    assert_eq!(playback.figure().map(|(_, value)| value), figure);
+    assert_eq!(playback.metric().map(|(_, value)| value), metric);
 
     does(&mut playback, Intent::Revert(UndoDirection::Undo));
     assert!(playback.is_asking() && playback.moment() == 6_500_000);

@@ -94,7 +94,7 @@ impl Playback {
         self.jump(to);
     }
 
-    /// Visits the start and the end of the clip on the way to a moment, if its figure or its verdict needs them.
+    /// Visits the start and the end of the clip on the way to a moment, if its metric or its verdict needs them.
     pub(super) fn count_clip_until(&mut self, to: Micros) {
         let Some(step) = self.step().filter(|step| step.at_us <= to) else {
             return;
@@ -105,7 +105,7 @@ impl Playback {
             playback.go_to(moment, false);
             playback.advance_to(moment, || true);
         };
-        if needs_verdict || (step.figure.is_some() && self.counted.is_none()) {
+        if needs_verdict || (step.metric.is_some() && self.counted.is_none()) {
             visit(self, at);
             self.begin_clip();
         }

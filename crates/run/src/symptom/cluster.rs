@@ -146,7 +146,7 @@ fn lost_records(observed: &Observed) -> Option<Symptom> {
     // The ledger reads the logs, and a run without a failure has lost nothing.
     let failed_us = observed.watch().last_failure_us()?;
     let ledger = observed.world.ledger_by_partition();
-    let lost: u64 = ledger.iter().map(|figures| figures.outcomes.lost).sum();
+    let lost: u64 = ledger.iter().map(|metrics| metrics.outcomes.lost).sum();
     if lost == 0 {
         return None;
     }
@@ -161,7 +161,7 @@ fn lost_records(observed: &Observed) -> Option<Symptom> {
     if let acks @ (Acks::None | Acks::Leader) = observed.world.acks() {
         sentence = format!("with acks={}, {sentence}", acks.as_str());
     }
-    let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.outcomes.lost > 0);
+    let losing = (0..).zip(&ledger).filter(|(_, metrics)| metrics.outcomes.lost > 0);
     let symptom = Symptom::new(SymptomKind::RecordsLost, severity, &sentence);
     Some(symptom.in_partitions(losing.map(|(index, _)| index)).with_size(lost))
 }

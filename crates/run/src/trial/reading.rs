@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
     /// Each [`Measure`] of the run by its name, in its unit.
-    pub figures: BTreeMap<String, u64>,
+    pub metrics: BTreeMap<String, u64>,
     /// The partitions, by their index.
     pub partitions: Vec<PartitionReading>,
 }
@@ -56,7 +56,7 @@ impl Reading {
         let numbers = |brokers: &[BrokerId]| brokers.iter().map(|broker| ids.of(*broker)).collect();
         let partition = |(partition, sampled_us): (&PartitionView, Micros)| {
             let leader = partition.leader.filter(runs);
-            let figure = |measure: &Measure| measure.read(focus, Some(partition.index), None);
+            let metric = |measure: &Measure| measure.read(focus, Some(partition.index), None);
             // Samples miss a short stop, and the end of a long one. The account is exact, but has only the longest.
             let longest = focus.longest_outage(partition.index);
             let longest = longest.filter(|outage| outage.from_us >= stops.from_us);
@@ -71,13 +71,13 @@ impl Reading {
                     Some(_) => Writes::Accepted,
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),
-                high_watermark: figure(Measure::HIGH_WATERMARK),
-                lost: figure(Measure::LOST),
+                high_watermark: metric(Measure::HIGH_WATERMARK),
+                lost: metric(Measure::LOST),
             }
         };
-        let figures = Measure::of_run(focus).into_iter();
+        let metrics = Measure::of_run(focus).into_iter();
         Self {
-            figures: figures.map(|(name, value)| (name.to_owned(), value)).collect(),
+            metrics: metrics.map(|(name, value)| (name.to_owned(), value)).collect(),
             partitions: view
                 .partitions
                 .iter()
@@ -88,8 +88,8 @@ impl Reading {
     }
 
     /// The value of a measure; 0 for one that only a partition or a key has.
-    pub fn figure(&self, measure: &Measure) -> u64 {
-        self.figures.get(measure.name).copied().unwrap_or(0)
+    pub fn metric(&self, measure: &Measure) -> u64 {
+        self.metrics.get(measure.name).copied().unwrap_or(0)
     }
 
     /// The longest time since the reading before in which any partition could not be written.

@@ -32,7 +32,7 @@ fn a_stop_counts_only_between_its_two_readings() {
     assert!((1_800_000..=2_000_000).contains(&readings[1].stopped_us()));
     assert!((1_000_000..5_000_000).contains(&readings[2].stopped_us()));
     assert_eq!(
-        (readings[3].stopped_us(), readings[3].figure(Measure::LIVE_BROKERS)),
+        (readings[3].stopped_us(), readings[3].metric(Measure::LIVE_BROKERS)),
         (0, 3)
     );
 }

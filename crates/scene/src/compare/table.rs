@@ -69,7 +69,7 @@ impl Comparison {
         });
     }
 
-    /// Compares the current figures of two runs.
+    /// Compares the current metrics of two runs.
     #[must_use]
     pub fn from_runs(left: &Run, right: &Run) -> Self {
         let worlds = [left.focus(), right.focus()];

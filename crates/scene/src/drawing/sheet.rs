@@ -196,7 +196,7 @@ impl<'r> Sheet<'r> {
             click,
             rect,
             words,
-            figures: String::new(),
+            metrics: String::new(),
             value: None,
         });
         &mut self.drawing.things[place]

@@ -58,7 +58,7 @@ pub struct Thing {
     pub words: String,
     /// Further words, which change with each record. A screen reader gets them only during a pause, because it begins
     /// again whenever a name changes.
-    pub figures: String,
+    pub metrics: String,
     /// The number that its size shows, such as the records in a pile.
     pub value: Option<u64>,
 }

@@ -36,7 +36,7 @@ pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
         speed: Some(Speed::Permille(2_000)),
         ask: None,
         control: None,
-        figure: None,
+        metric: None,
         skips: Vec::new(),
         fast: Vec::new(),
         highlight: Vec::new(),

@@ -28,7 +28,7 @@ partitura_words::table! {
         /// Downloads the open view as pixels.
         Png = ["Picture as PNG", ""],
         /// Plays the whole run again, and downloads its measures.
-        Figures = ["Figures as CSV", "One line for each second of the run."],
+        Metrics = ["Figures as CSV", "One line for each second of the run."],
         /// Plays the whole run again, and downloads its events.
         Trace = ["Trace as JSON Lines", "Every event of the run, with its cause."],
         /// Downloads the app as one HTML file.

@@ -45,8 +45,8 @@ impl LagRow {
 #[must_use]
 pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
     let row = |drain: &Drain| {
-        let figures = (drain.lag, drain.in_per_s.into(), drain.out_per_s.into());
-        LagRow::new(format!("P{}", drain.partition), figures, drain.when)
+        let metrics = (drain.lag, drain.in_per_s.into(), drain.out_per_s.into());
+        LagRow::new(format!("P{}", drain.partition), metrics, drain.when)
     };
     drains.iter().map(row).collect()
 }

@@ -23,7 +23,7 @@ pub struct ResultLine {
     pub name: &'static str,
     /// A short explanation of the count.
     pub about: &'static str,
-    /// The column whose records can be listed. `None` if the figure has no list of records.
+    /// The column whose records can be listed. `None` if the metric has no list of records.
     pub column: Option<LedgerColumn>,
     /// Whether a count above zero is bad news.
     pub is_bad: bool,
@@ -84,17 +84,17 @@ impl ResultLine {
         self.is_bad && count > 0 && !intended.has(IntendedSymptom::of_measure(self.measure))
     }
 
-    /// A figure of this line, or a difference of two, with its unit.
+    /// A metric of this line, or a difference of two, with its unit.
     #[must_use]
-    pub fn written(&self, figure: u64) -> String {
+    pub fn written(&self, metric: u64) -> String {
         if self.measure == Measure::P99_US {
-            time_down(figure)
+            time_down(metric)
         } else {
-            grouped(figure)
+            grouped(metric)
         }
     }
 
-    /// Whether only a simulated application can tell its figure.
+    /// Whether only a simulated application can tell its metric.
     #[must_use]
     pub fn needs_application(&self) -> bool {
         [
@@ -124,11 +124,11 @@ impl ResultLine {
 }
 
 /// The values of all [`LINES`].
-pub type ResultFigures = [u64; LINES.len()];
+pub type ResultMetrics = [u64; LINES.len()];
 
 /// The current ledger of a run. The lines about writing are those of the [origin](Focus::origin) of the records.
 #[must_use]
-pub fn figures(world: Focus) -> ResultFigures {
+pub fn metrics(world: Focus) -> ResultMetrics {
     let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
     std::array::from_fn(|place| match &LINES[place] {
         line if line.column.is_some() => of_origin.value(line.measure, None),
@@ -227,10 +227,10 @@ pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow
 pub struct KeptResult {
     /// The plan of that run.
     pub plan: Plan,
-    /// The virtual time at which the figures were read.
+    /// The virtual time at which the metrics were read.
     pub at_us: Micros,
-    /// The figures.
-    pub figures: ResultFigures,
+    /// The metrics.
+    pub metrics: ResultMetrics,
 }
 
 impl KeptResult {
@@ -240,7 +240,7 @@ impl KeptResult {
         Self {
             plan: run.plan().clone(),
             at_us: run.now(),
-            figures: figures(run.focus()),
+            metrics: metrics(run.focus()),
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
-use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
+use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
 use partitura_engine::trace::{DeliveryOutcome, Repeat};
 use partitura_run::real_client;
 
@@ -19,7 +19,7 @@ pub struct Verdict {
     pub clients: Vec<(String, String)>,
 }
 
-/// One figure of a [`Verdict`].
+/// One metric of a [`Verdict`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct VerdictLine {
     /// Its field in the verdict's JSON.
@@ -62,7 +62,7 @@ impl Verdict {
         let clients = clients.map(|client| (name(&client.client_id), real_client::summary(client)));
         Self {
             lines: lines(
-                report.figures,
+                report.metrics,
                 listed(&report.lost_records),
                 listed(&report.records_stored_twice),
             ),
@@ -74,7 +74,7 @@ impl Verdict {
     }
 }
 
-fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictRecord>) -> Vec<VerdictLine> {
+fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictRecord>) -> Vec<VerdictLine> {
     let line = |id, name, about, count| VerdictLine {
         id,
         name,
@@ -84,17 +84,17 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         records: Vec::new(),
     };
     let fault = |id, outcome: DeliveryOutcome, records| VerdictLine {
-        is_fault: figures.outcomes[outcome] > 0,
+        is_fault: metrics.outcomes[outcome] > 0,
         records,
-        ..line(id, outcome.words(), outcome.about(), figures.outcomes[outcome])
+        ..line(id, outcome.words(), outcome.about(), metrics.outcomes[outcome])
     };
-    let suspected = |id, how: Repeat| line(id, how.words(), how.about(), figures.repeats(how));
+    let suspected = |id, how: Repeat| line(id, how.words(), how.about(), metrics.repeats(how));
     let mut lines = vec![
         line(
             "acknowledged",
             "acknowledged",
             "the answer has reached the client",
-            figures.acknowledged,
+            metrics.acknowledged,
         ),
         fault("lost", DeliveryOutcome::Lost, lost),
         VerdictLine {
@@ -107,22 +107,22 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
             "never_fetched",
             "not fetched",
             "no consumer has got them",
-            figures.never_fetched,
+            metrics.never_fetched,
         ),
     ];
-    if figures.sent_without_acks > 0 {
+    if metrics.sent_without_acks > 0 {
         lines.extend([
             line(
                 "sent_without_acks",
                 "sent with acks=0",
                 "the client asks for no answer",
-                figures.sent_without_acks,
+                metrics.sent_without_acks,
             ),
             line(
                 "missing_without_acks",
                 "of these, not stored",
                 "on their way, or gone",
-                figures.missing_without_acks,
+                metrics.missing_without_acks,
             ),
         ]);
     }

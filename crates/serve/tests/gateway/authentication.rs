@@ -108,7 +108,7 @@ fn each_user_has_its_own_permissions() {
     let users = m::DescribeUserScramCredentialsRequest::default();
     let errors = [anna, root].map(|user| cluster.call_on(user, &users, 0).unwrap().error_code);
     assert_eq!(errors, [31, 0]);
-    assert_eq!(cluster.finish().report.figures.acknowledged, 2);
+    assert_eq!(cluster.finish().report.metrics.acknowledged, 2);
 }
 
 #[test]

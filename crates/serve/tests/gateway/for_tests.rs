@@ -177,7 +177,7 @@ fn a_reset_returns_the_old_verdict_and_leaves_an_empty_cluster() {
         .gateway
         .inject_error(ErrorOrder::new("Fetch", "CORRUPT_MESSAGE"))
         .unwrap();
-    assert_eq!(cluster.gateway.reset(START_MS).unwrap().report.figures.acknowledged, 1);
+    assert_eq!(cluster.gateway.reset(START_MS).unwrap().report.metrics.acknowledged, 1);
     assert!(
         cluster
             .gateway
@@ -185,5 +185,5 @@ fn a_reset_returns_the_old_verdict_and_leaves_an_empty_cluster() {
             .contains(&(socket, Outgoing::Close(None)))
     );
     assert_eq!(cluster.read(1), []);
-    assert_eq!(cluster.finish().report.figures.acknowledged, 0);
+    assert_eq!(cluster.finish().report.metrics.acknowledged, 0);
 }

@@ -43,7 +43,7 @@ fn compaction_keeps_the_last_record_of_each_key_also_beyond_the_keys_of_the_pict
         (left[5_999].key.as_deref(), left[5_999].value.as_deref()),
         (Some(&b"11999"[..]), Some(&b"old"[..]))
     );
-    assert_eq!(cluster.finish().report.figures.outcomes.lost, 0);
+    assert_eq!(cluster.finish().report.metrics.outcomes.lost, 0);
 }
 
 #[test]
@@ -58,9 +58,9 @@ fn retention_removes_old_records_and_they_are_not_lost() {
             .log_start_offset,
         1
     );
-    let figures = cluster.finish().report.figures;
+    let metrics = cluster.finish().report.metrics;
     assert_eq!(
-        (figures.acknowledged, figures.outcomes.lost, figures.never_fetched),
+        (metrics.acknowledged, metrics.outcomes.lost, metrics.never_fetched),
         (2, 0, 2)
     );
 }

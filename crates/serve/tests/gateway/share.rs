@@ -105,7 +105,7 @@ fn a_record_returns_after_a_release_a_closed_connection_and_the_groups_lock_dura
     let (mut cluster, t, _) = with_records();
     configure(&mut cluster, "share.auto.offset.reset", "earliest");
     configure(&mut cluster, "share.record.lock.duration.ms", "15000");
-    assert_eq!(cluster.gateway.verdict().report.figures.never_fetched, 3);
+    assert_eq!(cluster.gateway.verdict().report.metrics.never_fetched, 3);
     let (anna, ben) = (cluster.connect(1), cluster.connect(1));
     assert_eq!(acquired(&mut cluster, anna, &fetch("anna", 0, t, &[])), [(0, 2, 1)]);
     assert_eq!(acquired(&mut cluster, ben, &fetch("ben", 0, t, &[])), []);
@@ -124,7 +124,7 @@ fn a_record_returns_after_a_release_a_closed_connection_and_the_groups_lock_dura
     cluster.wait_ms(1_000);
     assert_eq!(acquired(&mut cluster, ben, &fetch("ben", 4, t, &[])), [(1, 1, 4)]);
     let report = cluster.finish().report;
-    assert_eq!((report.figures.never_fetched, report.clients[0].fetched), (0, 6));
+    assert_eq!((report.metrics.never_fetched, report.clients[0].fetched), (0, 6));
 }
 
 #[test]

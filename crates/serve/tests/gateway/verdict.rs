@@ -9,11 +9,11 @@ use partitura_serve::ActionError;
 
 /// The records that are stored twice, and the equal ones with the same timestamp and with a new one.
 fn repeats(cluster: Cluster) -> [u64; 3] {
-    let figures = cluster.finish().report.figures;
+    let metrics = cluster.finish().report.metrics;
     [
-        figures.outcomes.stored_twice,
-        figures.equal_same_timestamp,
-        figures.equal_new_timestamp,
+        metrics.outcomes.stored_twice,
+        metrics.equal_same_timestamp,
+        metrics.equal_new_timestamp,
     ]
 }
 
@@ -26,16 +26,16 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     assert!(cluster.write(1, -1, &[record(b"never acknowledged", "v", 0)]).is_none());
     assert!(cluster.write(1, 0, &[record(b"without acks", "v", 0)]).is_none());
     assert_eq!(
-        cluster.gateway.verdict().report.figures.outcomes.lost,
+        cluster.gateway.verdict().report.metrics.outcomes.lost,
         0,
         "there is no other leader yet"
     );
     let report = cluster.finish().report;
     assert_eq!(
         (
-            report.figures.acknowledged,
-            report.figures.outcomes.lost,
-            report.figures.missing_without_acks
+            report.metrics.acknowledged,
+            report.metrics.outcomes.lost,
+            report.metrics.missing_without_acks
         ),
         (2, 1, 1)
     );
@@ -66,12 +66,12 @@ fn a_retry_after_a_lost_answer_is_stored_again_unless_it_is_idempotent() {
         cluster.gateway.act("lose-answer").unwrap();
         assert!(cluster.write(1, -1, &attempt(0)).is_none());
         assert_eq!(cluster.write(1, -1, &attempt(retry_ms)).unwrap().error_code, 0);
-        let figures = cluster.finish().report.figures;
+        let metrics = cluster.finish().report.metrics;
         assert_eq!(
             (
-                figures.acknowledged,
-                figures.outcomes.stored_twice,
-                figures.outcomes.lost
+                metrics.acknowledged,
+                metrics.outcomes.stored_twice,
+                metrics.outcomes.lost
             ),
             (1, again, 0)
         );
@@ -86,7 +86,7 @@ fn without_a_retry_an_equal_record_of_another_batch_is_only_suspected() {
         cluster.write(1, -1, &[record(b"k", "v", after_ms)]);
     }
     assert_eq!(cluster.read(1).len(), 6);
-    assert_eq!(cluster.gateway.verdict().report.figures.never_fetched, 0);
+    assert_eq!(cluster.gateway.verdict().report.metrics.never_fetched, 0);
     assert_eq!(repeats(cluster), [0, 3, 1]);
 }
 
@@ -152,7 +152,7 @@ fn a_stall_lasts_from_the_unanswered_write_to_the_next_acknowledgement() {
     assert_eq!(
         (
             report.clients[0].longest_stall_ms / 1_000,
-            report.figures.outcomes.stored_twice
+            report.metrics.outcomes.stored_twice
         ),
         (20, 0)
     );
@@ -167,7 +167,7 @@ fn the_only_disk_takes_its_records_with_it() {
     ]);
     cluster.write(1, -1, &[record(b"k", "v", 0)]);
     cluster.gateway.act("leader:lose-disk").unwrap();
-    assert_eq!(cluster.finish().report.figures.outcomes.lost, 1);
+    assert_eq!(cluster.finish().report.metrics.outcomes.lost, 1);
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn equal_records_are_a_repeat_only_in_two_transactions() {
         });
         assert_eq!(cluster.call(coordinator, &end, 5).unwrap().error_code, 0);
         cluster.wait_ms(1_000);
-        cluster.gateway.verdict().report.figures.equal_same_timestamp
+        cluster.gateway.verdict().report.metrics.equal_same_timestamp
     });
     assert_eq!(again, [0, 2]);
 }
@@ -241,14 +241,14 @@ fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
         cluster.gateway.act(action).unwrap();
     }
     cluster.wait_ms(1_000);
-    assert_eq!(cluster.gateway.verdict().report.figures.outcomes.lost, 2);
+    assert_eq!(cluster.gateway.verdict().report.metrics.outcomes.lost, 2);
     cluster.write(2, -1, &[record(b"k", "sent again later", 16_000)]);
-    let figures = cluster.finish().report.figures;
+    let metrics = cluster.finish().report.metrics;
     assert_eq!(
         (
-            figures.acknowledged,
-            figures.outcomes.lost,
-            figures.outcomes.stored_twice
+            metrics.acknowledged,
+            metrics.outcomes.lost,
+            metrics.outcomes.stored_twice
         ),
         (3, 1, 0)
     );
@@ -268,8 +268,8 @@ fn an_idempotent_producer_may_write_the_same_value_after_a_lost_answer() {
     for record in [tick(0, 1, 20), tick(0, 0, 0), tick(1, 0, 40)] {
         assert_eq!(cluster.write(1, -1, &[record]).unwrap().error_code, 0);
     }
-    let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.outcomes.stored_twice), (3, 0));
+    let metrics = cluster.finish().report.metrics;
+    assert_eq!((metrics.acknowledged, metrics.outcomes.stored_twice), (3, 0));
 }
 
 #[test]

@@ -55,14 +55,14 @@ pub(crate) fn bench(other: Option<&Path>) -> Outcome {
     Ok(())
 }
 
-/// Prints the figure of this commit, and the figure of the other one with the ratio.
-fn print_row(name: &str, unit: &str, figures: &[f64]) {
-    match figures {
+/// Prints the metric of this commit, and the metric of the other one with the ratio.
+fn print_row(name: &str, unit: &str, metrics: &[f64]) {
+    match metrics {
         [own, other] => println!(
             "  {name}: {own:.1} {unit}; the other: {other:.1}; ratio {:.2}",
             own / other
         ),
-        _ => println!("  {name}: {:.1} {unit}", figures[0]),
+        _ => println!("  {name}: {:.1} {unit}", metrics[0]),
     }
 }
 

@@ -79,7 +79,7 @@ proptest! {
         let bars = size.broker_bars();
         prop_assert_eq!(bars.iter().filter(|bar| bar.is_decisive).count(), 1);
         prop_assert!(bars.iter().all(|bar| (0.0..1.000_01).contains(&(bar.share + bar.spare_share))));
-        let words = format!("{:?} {:?} {:?}", size.figures(), size.formulas(), size.whiteboard());
+        let words = format!("{:?} {:?} {:?}", size.metrics(), size.formulas(), size.whiteboard());
         prop_assert!(!words.contains("NaN") && !words.contains("inf"), "{words}");
     }
 

@@ -31,7 +31,7 @@ impl Measuring {
 
     fn print_news(&mut self, call: &Call, report: &PerfReport) {
         for window in report.windows.iter().skip(self.windows) {
-            let [rate, megabytes, mean, most] = figures(window);
+            let [rate, megabytes, mean, most] = metrics(window);
             call.out(&format!(
                 "{} records sent, {rate:.1} records/sec ({megabytes:.2} MB/sec), {mean:.1} ms avg latency, {most:.1} \
                 ms max latency.",
@@ -105,7 +105,7 @@ impl Job for Measuring {
 }
 
 /// Records and MiB in a second, and the mean and the largest latency in ms.
-fn figures(stats: &PerfStats) -> [f64; 4] {
+fn metrics(stats: &PerfStats) -> [f64; 4] {
     let seconds = (stats.until_us / 1_000).saturating_sub(stats.from_us / 1_000).max(1) as f64 / 1_000.0;
     let sum_ms: u64 = stats.latencies.iter().map(|(ms, records)| ms * records).sum();
     [
@@ -127,7 +127,7 @@ fn percentile(stats: &PerfStats, permille: u64) -> u64 {
 }
 
 fn summary(stats: &PerfStats, kind: &str) -> String {
-    let [rate, megabytes, mean, most] = figures(stats);
+    let [rate, megabytes, mean, most] = metrics(stats);
     let [p50, p95, p99, p999] = [500, 950, 990, 999].map(|permille| percentile(stats, permille));
     format!(
         "{} {kind}records sent, {rate:.6} records/sec ({megabytes:.2} MB/sec), {mean:.2} ms avg latency, \

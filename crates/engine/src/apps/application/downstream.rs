@@ -1,7 +1,7 @@
 //! The systems behind a group that are not Kafka: the service that processing calls, the sink that it writes to,
 //! and the store of keys in retry.
 
-use super::{Handled, KeysInRetry, Poison, Sink, SinkFigures};
+use super::{Handled, KeysInRetry, Poison, Sink, SinkMetrics};
 use crate::base::{KeyId, Offset, PartitionId, Random, config, grown};
 use crate::log::{FailureWhy, Record};
 
@@ -58,7 +58,7 @@ pub(crate) struct Downstream {
     /// The move from a queue to Kafka, if this group is its target.
     pub migration: Option<Box<super::Migration>>,
     /// The sums of a stream application.
-    pub stream: super::StreamFigures,
+    pub stream: super::StreamMetrics,
     failure_percent: u8,
     down: bool,
     dedup: bool,
@@ -162,7 +162,7 @@ impl Downstream {
     }
 
     /// The counters of the sink of a subscribed topic, by its index in `group.topics`.
-    pub(crate) fn figures(&self, subscription: usize) -> SinkFigures {
-        self.sinks.get(subscription).map(Sink::figures).unwrap_or_default()
+    pub(crate) fn metrics(&self, subscription: usize) -> SinkMetrics {
+        self.sinks.get(subscription).map(Sink::metrics).unwrap_or_default()
     }
 }

@@ -1,6 +1,6 @@
 //! The move of an application from a queue to Kafka. For a while both deliver every message, and only one has effects.
 
-use super::{Sink, SinkFigures};
+use super::{Sink, SinkMetrics};
 use crate::base::{KeyId, Micros, named};
 use std::collections::VecDeque;
 
@@ -213,7 +213,7 @@ impl Migration {
 
     /// The number of lost messages. A replay can still give them their effect.
     pub fn lost(&self) -> u64 {
-        self.missed.figures().applied - self.missed.common(&self.effects)
+        self.missed.metrics().applied - self.missed.common(&self.effects)
     }
 
     /// The last 64 messages that either side has processed, and the number of those before them.
@@ -222,14 +222,14 @@ impl Migration {
     }
 
     /// The effects of both sides together.
-    pub fn effects(&self) -> SinkFigures {
-        self.effects.figures()
+    pub fn effects(&self) -> SinkMetrics {
+        self.effects.metrics()
     }
 
     /// The messages that were written to both sides, and that only one has processed so far.
     pub fn differences(&self) -> u64 {
         let [queue, kafka] = &self.compared;
-        queue.figures().applied + kafka.figures().applied - 2 * queue.common(kafka)
+        queue.metrics().applied + kafka.metrics().applied - 2 * queue.common(kafka)
     }
 }
 

@@ -32,6 +32,6 @@ pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide,
 pub(crate) use outbox::OutboxTable;
 pub use role::Role;
 pub(crate) use sink::Sink;
-pub use sink::SinkFigures;
+pub use sink::SinkMetrics;
 pub use stream::{Emit, Operation, Restore, StreamConfig, StreamRefusal};
-pub(crate) use stream::{RepartitionTopic, StreamFigures, stream_settings};
+pub(crate) use stream::{RepartitionTopic, StreamMetrics, stream_settings};

@@ -12,12 +12,12 @@ pub(crate) struct Sink {
     up_to: Vec<u32>,
     /// By subject: applied records after a gap. Empty if there never was a gap.
     above: Vec<Intervals>,
-    figures: SinkFigures,
+    metrics: SinkMetrics,
 }
 
 /// Counters of a sink.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct SinkFigures {
+pub struct SinkMetrics {
     /// Effects applied for the first time.
     pub applied: u64,
     /// Effects applied again, because the record was processed again and the sink does not deduplicate.
@@ -41,11 +41,11 @@ impl Sink {
         } else {
             self.add(index, sequence)
         };
-        let figures = &mut self.figures;
+        let metrics = &mut self.metrics;
         match (is_new, dedup) {
-            (true, _) => figures.applied += 1,
-            (false, false) => figures.repeated += 1,
-            (false, true) => figures.ignored += 1,
+            (true, _) => metrics.applied += 1,
+            (false, false) => metrics.repeated += 1,
+            (false, true) => metrics.ignored += 1,
         }
     }
 
@@ -100,8 +100,8 @@ impl Sink {
     }
 
     /// The counters.
-    pub(crate) fn figures(&self) -> SinkFigures {
-        self.figures
+    pub(crate) fn metrics(&self) -> SinkMetrics {
+        self.metrics
     }
 }
 
@@ -117,12 +117,12 @@ mod tests {
         for (sequence, dedup) in [(1, false), (64, false), (1, false), (64, true)] {
             sink.apply(goal, sequence, dedup);
         }
-        let expected = SinkFigures {
+        let expected = SinkMetrics {
             applied: 2,
             repeated: 1,
             ignored: 1,
         };
-        assert_eq!(sink.figures(), expected);
+        assert_eq!(sink.metrics(), expected);
         assert!(sink.has(goal, 64) && !sink.has(goal, 2) && !sink.has(goal, 1000));
     }
 
@@ -135,7 +135,7 @@ mod tests {
             sink.apply(goal, sequence, true);
         }
         sink.apply(card, 1, true);
-        assert_eq!((sink.figures().applied, sink.figures().ignored), (6, 3));
+        assert_eq!((sink.metrics().applied, sink.metrics().ignored), (6, 3));
         assert!(sink.has(goal, 3) && sink.has(goal, 5) && !sink.has(goal, 6));
         assert!(sink.has(card, 1) && !sink.has(card, 2));
     }

@@ -1,4 +1,4 @@
-//! Settings and figures of stream processing: applications with a state, as Kafka Streams builds them.
+//! Settings and metrics of stream processing: applications with a state, as Kafka Streams builds them.
 
 use super::Guarantee;
 use crate::base::{Micros, config, named};
@@ -181,7 +181,7 @@ pub struct RepartitionTopic {
 
 /// Sums over all consumers of such an application.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct StreamFigures {
+pub struct StreamMetrics {
     /// Records that came after their window had closed.
     pub late: u64,
     /// Records without a key or a value that Kafka Streams has dropped. With `late`, they are `dropped-records-total`.

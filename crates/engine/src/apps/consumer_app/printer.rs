@@ -15,7 +15,7 @@ pub struct Printing {
     pub most: u64,
     /// `--partition` and `--offset`: the consumer reads there, and joins no group.
     pub assigned: Option<(PartitionId, SeekTo)>,
-    /// Whether its group is one of the setup. Only then do its records count in the figures.
+    /// Whether its group is one of the setup. Only then do its records count in the metrics.
     pub is_counted: bool,
 }
 

@@ -27,7 +27,7 @@ pub use other_brokers::{
     OtherConsumer, Publication, PulsarOutage, PulsarSubscription, PulsarTopic, RabbitMqQueue, RabbitMqQueueType,
     Subscriber,
 };
-pub(crate) use other_brokers::{OtherBrokerFigures, SqsQueueType, other_brokers_settings};
+pub(crate) use other_brokers::{OtherBrokerMetrics, SqsQueueType, other_brokers_settings};
 pub(crate) use perf_test::PerfLoad;
 pub use perf_test::{PerfReport, PerfStats, PerfTest};
 pub(crate) use registry::Registry;

@@ -2,15 +2,15 @@
 
 use super::{Measure, MeasureScope};
 use crate::apps::application::NeverRead;
-use crate::apps::systems::{OtherBroker, OtherBrokerFigures};
+use crate::apps::systems::{OtherBroker, OtherBrokerMetrics};
 use crate::base::{BrokerId, KeyId, Micros, System};
 use crate::log::{LogEntry, Record};
 use crate::observe::{
-    ClusterView, Drain, Drains, EffectFigures, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
+    ClusterView, Drain, Drains, EffectMetrics, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
 use crate::sim::{Focus, Mirrored, ProcessState, QueueView};
-use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, Region, WorkCounters, Writes};
+use crate::trace::{Counters, GroupHistory, LedgerMetrics, MergeMetrics, Reads, Region, WorkCounters, Writes};
 use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.
@@ -18,8 +18,8 @@ pub struct Readings<'w> {
     pub(super) world: Focus<'w>,
     asked: MeasureSubject,
     view: OnceCell<ClusterView>,
-    ledger: OnceCell<Vec<LedgerFigures>>,
-    effects: OnceCell<EffectFigures>,
+    ledger: OnceCell<Vec<LedgerMetrics>>,
+    effects: OnceCell<EffectMetrics>,
 }
 
 /// The subject whose value is read.
@@ -224,13 +224,13 @@ impl Readings<'_> {
         behind.max()
     }
 
-    pub(super) fn ledger(&self) -> LedgerFigures {
+    pub(super) fn ledger(&self) -> LedgerMetrics {
         let partitions = self.ledger.get_or_init(|| self.world.ledger_by_partition());
         let asked = (0..).zip(partitions).filter(|(index, _)| self.is_asked(*index));
-        asked.map(|(_, figures)| *figures).sum()
+        asked.map(|(_, metrics)| *metrics).sum()
     }
 
-    pub(super) fn effects(&self) -> &EffectFigures {
+    pub(super) fn effects(&self) -> &EffectMetrics {
         self.effects.get_or_init(|| self.world.effects())
     }
 
@@ -278,9 +278,9 @@ impl Readings<'_> {
         finite.max()
     }
 
-    /// Figures of `order.repair`, if it is on.
-    pub(super) fn repair(&self) -> Option<MergeFigures> {
-        self.world.reads().merge_figures(self.world.now())
+    /// Metrics of `order.repair`, if it is on.
+    pub(super) fn repair(&self) -> Option<MergeMetrics> {
+        self.world.reads().merge_metrics(self.world.now())
     }
 
     /// The history of the group.
@@ -315,13 +315,13 @@ impl Readings<'_> {
         self.world.work_queue().as_ref().map(value)
     }
 
-    pub(super) fn other(&self, product: System) -> Option<&OtherBrokerFigures> {
-        self.world.other_broker(product).map(OtherBroker::figures)
+    pub(super) fn other(&self, product: System) -> Option<&OtherBrokerMetrics> {
+        self.world.other_broker(product).map(OtherBroker::metrics)
     }
 
     pub(super) fn longest_at(&self, product: System) -> Option<Micros> {
-        let figures = self.other(product)?;
-        Some(self.of_key(|key| figures.longest_us(Some(key)), || figures.longest_us(None)))
+        let metrics = self.other(product)?;
+        Some(self.of_key(|key| metrics.longest_us(Some(key)), || metrics.longest_us(None)))
     }
 
     /// Sum over the records of both regions.

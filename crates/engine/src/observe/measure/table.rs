@@ -6,7 +6,7 @@
 
 use super::readings::runs;
 use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
-use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
+use crate::apps::systems::{OtherBroker, OtherBrokerMetrics as Metrics, Service};
 use crate::base::{NodeId, System};
 use crate::observe::Drains;
 use crate::sim::{Metric, Rolled, World};
@@ -380,37 +380,37 @@ measures! { |s|
 
     // Other brokers.
     rabbitmq_processed (Run) "messages that the consumers of RabbitMQ have processed, each counted once"
-        = s.other(System::RabbitMq).map(Figures::processed);
+        = s.other(System::RabbitMq).map(Metrics::processed);
     rabbitmq_waiting (Run) "its messages without an acknowledgement"
         = s.world.other_broker(System::RabbitMq).map(OtherBroker::waiting);
-    rabbitmq_repeated (Run) "how often they processed a message again" = s.other(System::RabbitMq).map(Figures::repeated);
+    rabbitmq_repeated (Run) "how often they processed a message again" = s.other(System::RabbitMq).map(Metrics::repeated);
     rabbitmq_out_of_order (Run) "messages that they processed after a later one about the same thing"
-        = s.other(System::RabbitMq).map(|figures| figures.out_of_order);
+        = s.other(System::RabbitMq).map(|metrics| metrics.out_of_order);
     rabbitmq_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
         = s.longest_at(System::RabbitMq);
-    rabbitmq_dead (Run) "its dead letters" = s.other(System::RabbitMq).map(|figures| figures.dead);
-    rabbitmq_dropped (Run) "messages that it did not take" = s.other(System::RabbitMq).map(|figures| figures.dropped);
+    rabbitmq_dead (Run) "its dead letters" = s.other(System::RabbitMq).map(|metrics| metrics.dead);
+    rabbitmq_dropped (Run) "messages that it did not take" = s.other(System::RabbitMq).map(|metrics| metrics.dropped);
     sqs_processed (Run) "messages that the consumers of SQS have processed, each counted once"
-        = s.other(System::Sqs).map(Figures::processed);
+        = s.other(System::Sqs).map(Metrics::processed);
     sqs_waiting (Run) "its messages without an acknowledgement"
         = s.world.other_broker(System::Sqs).map(OtherBroker::waiting);
-    sqs_repeated (Run) "how often they processed a message again" = s.other(System::Sqs).map(Figures::repeated);
+    sqs_repeated (Run) "how often they processed a message again" = s.other(System::Sqs).map(Metrics::repeated);
     sqs_out_of_order (Run) "messages that they processed after a later one about the same thing"
-        = s.other(System::Sqs).map(|figures| figures.out_of_order);
+        = s.other(System::Sqs).map(|metrics| metrics.out_of_order);
     sqs_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
         = s.longest_at(System::Sqs);
-    sqs_dead (Run) "its dead letters" = s.other(System::Sqs).map(|figures| figures.dead);
-    sqs_dropped (Run) "messages that it did not take" = s.other(System::Sqs).map(|figures| figures.dropped);
+    sqs_dead (Run) "its dead letters" = s.other(System::Sqs).map(|metrics| metrics.dead);
+    sqs_dropped (Run) "messages that it did not take" = s.other(System::Sqs).map(|metrics| metrics.dropped);
     pulsar_processed (Run) "messages that the consumers of Pulsar have processed, each counted once"
-        = s.other(System::Pulsar).map(Figures::processed);
+        = s.other(System::Pulsar).map(Metrics::processed);
     pulsar_waiting (Run) "its messages without an acknowledgement"
         = s.world.other_broker(System::Pulsar).map(OtherBroker::waiting);
-    pulsar_repeated (Run) "how often they processed a message again" = s.other(System::Pulsar).map(Figures::repeated);
+    pulsar_repeated (Run) "how often they processed a message again" = s.other(System::Pulsar).map(Metrics::repeated);
     pulsar_out_of_order (Run) "messages that they processed after a later one about the same thing"
-        = s.other(System::Pulsar).map(|figures| figures.out_of_order);
+        = s.other(System::Pulsar).map(|metrics| metrics.out_of_order);
     pulsar_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
         = s.longest_at(System::Pulsar);
-    pulsar_dropped (Run) "messages whose send has failed" = s.other(System::Pulsar).map(|figures| figures.dropped);
+    pulsar_dropped (Run) "messages whose send has failed" = s.other(System::Pulsar).map(|metrics| metrics.dropped);
     migration_pending (Run) "messages of a migration that have had no effect so far"
         = s.world.migration().map(|(_, pending)| pending);
     migration_lost (Run) "of these, those that each side has processed, and left to the other one"

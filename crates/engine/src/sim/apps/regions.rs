@@ -10,7 +10,7 @@ use crate::setup::Setup;
 use crate::sim::network::link::Parcel;
 use crate::sim::queue::Due;
 use crate::sim::{Command, Focus, World};
-use crate::trace::{Fact, LedgerFigures, ProcessFault, Region};
+use crate::trace::{Fact, LedgerMetrics, ProcessFault, Region};
 use crate::wire::{IsolationLevel, Message};
 
 /// How often west catches up with east. No message over the link is faster, so none arrives in the past.
@@ -258,7 +258,7 @@ impl World {
 
     /// The ledger of the copy that the other region has of this region's topic.
     #[must_use]
-    pub fn ledger_of_copy(&self, region: Region) -> Option<LedgerFigures> {
+    pub fn ledger_of_copy(&self, region: Region) -> Option<LedgerMetrics> {
         Some(self.region(region.other())?.mirror_copy()?.ledger())
     }
 

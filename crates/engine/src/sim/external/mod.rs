@@ -21,7 +21,7 @@ mod vacancies;
 pub use members::RealMember;
 pub use places::RealRecordPlace;
 pub use report::{
-    ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport,
+    ExternalClientReport, ExternalMetrics, ExternalRecordReport, ExternalReport, ExternalTopicReport,
     InjectedErrorReport,
 };
 

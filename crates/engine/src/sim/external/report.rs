@@ -11,7 +11,7 @@ use std::ops::AddAssign;
 
 /// Numbers of records of real clients.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-pub struct ExternalFigures {
+pub struct ExternalMetrics {
     /// Their acknowledgement has reached the client.
     pub acknowledged: u64,
     /// Those that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
@@ -29,7 +29,7 @@ pub struct ExternalFigures {
     pub missing_without_acks: u64,
 }
 
-impl ExternalFigures {
+impl ExternalMetrics {
     /// Number of the records that repeat another in that way.
     #[must_use]
     pub fn repeats(&self, repeat: Repeat) -> u64 {
@@ -46,7 +46,7 @@ fn with_keys_of_verdict<S: Serializer>(outcomes: &OutcomeCounts, serializer: S) 
     serializer.collect_map([("lost", outcomes.lost), ("stored_again", outcomes.stored_twice)])
 }
 
-impl AddAssign for ExternalFigures {
+impl AddAssign for ExternalMetrics {
     fn add_assign(&mut self, more: Self) {
         self.acknowledged += more.acknowledged;
         self.outcomes += more.outcomes;
@@ -63,7 +63,7 @@ impl AddAssign for ExternalFigures {
 pub struct ExternalReport {
     /// The sums over all topics.
     #[serde(flatten)]
-    pub figures: ExternalFigures,
+    pub metrics: ExternalMetrics,
     /// The topics that real clients have written or read, by name. A topic that was created again counts once.
     pub topics: Vec<ExternalTopicReport>,
     /// The clients that have written or read records, in the order of their first connection.
@@ -102,7 +102,7 @@ pub struct ExternalTopicReport {
     pub topic: String,
     /// The sums over its partitions.
     #[serde(flatten)]
-    pub figures: ExternalFigures,
+    pub metrics: ExternalMetrics,
 }
 
 /// One client of an [`ExternalReport`]: all connections with one `client.id`.
@@ -115,9 +115,9 @@ pub struct ExternalClientReport {
     pub client_id: String,
     /// Records in its requests, with those that it has sent again.
     pub sent: u64,
-    /// As in [`ExternalFigures`].
+    /// As in [`ExternalMetrics`].
     pub acknowledged: u64,
-    /// As in [`ExternalFigures`].
+    /// As in [`ExternalMetrics`].
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub outcomes: OutcomeCounts,
     /// Records that brokers have sent to it. A record that it has fetched twice counts twice.
@@ -154,11 +154,11 @@ pub struct ExternalRecordReport {
 }
 
 impl World {
-    /// The figures of one partition. This is cheap enough for each frame.
+    /// The metrics of one partition. This is cheap enough for each frame.
     #[must_use]
-    pub(crate) fn external_figures(&self, partition: PartitionId) -> ExternalFigures {
+    pub(crate) fn external_metrics(&self, partition: PartitionId) -> ExternalMetrics {
         let ledger = self.externals.ledgers.get(&partition);
-        ledger.map(PartitionLedger::figures).unwrap_or_default()
+        ledger.map(PartitionLedger::metrics).unwrap_or_default()
     }
 
     /// Whether a real client was told that this entry is stored.
@@ -176,19 +176,19 @@ impl World {
             injected: self.externals.injected.clone(),
             ..ExternalReport::default()
         };
-        let mut topics: ShortMap<&str, ExternalFigures> = ShortMap::new();
+        let mut topics: ShortMap<&str, ExternalMetrics> = ShortMap::new();
         for (partition, ledger) in &self.externals.ledgers {
-            let figures = ledger.figures();
-            report.figures += figures;
-            *topics.or_default(self.names().topic(partition.topic)) += figures;
-            if figures.outcomes.lost > 0 {
+            let metrics = ledger.metrics();
+            report.metrics += metrics;
+            *topics.or_default(self.names().topic(partition.topic)) += metrics;
+            if metrics.outcomes.lost > 0 {
                 self.add_lost(*partition, ledger, &mut report);
             }
             self.add_repeated(*partition, ledger, &mut report);
         }
-        report.topics.extend(topics.into_iter().map(|(name, figures)| {
+        report.topics.extend(topics.into_iter().map(|(name, metrics)| {
             let topic = name.to_owned();
-            ExternalTopicReport { topic, figures }
+            ExternalTopicReport { topic, metrics }
         }));
         report.clients.retain(|client| client.sent > 0 || client.fetched > 0);
         report

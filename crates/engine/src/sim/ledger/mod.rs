@@ -25,7 +25,7 @@ pub(super) use real_write::RealWrite;
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
-use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine, OutcomeCounts};
+use crate::trace::{LedgerColumn, LedgerLine, LedgerMetrics, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -37,17 +37,17 @@ type RecordId = (u16, NodeId, u32);
 impl Focus<'_> {
     /// Number of records in each column of the ledger.
     #[must_use]
-    pub fn ledger(&self) -> LedgerFigures {
+    pub fn ledger(&self) -> LedgerMetrics {
         self.ledger_by_partition().into_iter().sum()
     }
 
     /// Number of records in each column of the ledger, by partition from 0.
     #[must_use]
-    pub fn ledger_by_partition(&self) -> Vec<LedgerFigures> {
+    pub fn ledger_by_partition(&self) -> Vec<LedgerMetrics> {
         let audit = self.audited();
-        let mut partitions: Vec<LedgerFigures> = Vec::new();
+        let mut partitions: Vec<LedgerMetrics> = Vec::new();
         for (producer, partition, lane) in self.writes().ledger.lanes() {
-            let figures = LedgerFigures {
+            let metrics = LedgerMetrics {
                 sent: lane.sent.into(),
                 acknowledged: lane.acknowledged.count(),
                 retried: lane.retried.count(),
@@ -61,15 +61,15 @@ impl Focus<'_> {
             };
             let index = usize::from(partition);
             if index >= partitions.len() {
-                partitions.resize(index + 1, LedgerFigures::default());
+                partitions.resize(index + 1, LedgerMetrics::default());
             }
-            partitions[index] = [partitions[index], figures].into_iter().sum();
+            partitions[index] = [partitions[index], metrics].into_iter().sum();
         }
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).outcomes.stored_twice += twice;
         }
         if !self.writes().real_producers.is_empty() {
-            self.add_real_figures(&mut partitions);
+            self.add_real_metrics(&mut partitions);
         }
         let lost_relayed = if self.is_deleted() {
             Vec::new()
@@ -77,19 +77,19 @@ impl Focus<'_> {
             audit.lost_relayed(*self)
         };
         for (index, lost) in lost_relayed.into_iter().enumerate().filter(|(_, lost)| *lost > 0) {
-            let figures = grown(&mut partitions, index);
-            (figures.outcomes.lost, figures.lost_relayed) = (figures.outcomes.lost + lost, lost);
+            let metrics = grown(&mut partitions, index);
+            (metrics.outcomes.lost, metrics.lost_relayed) = (metrics.outcomes.lost + lost, lost);
         }
         partitions
     }
 
     /// A record that a real client sends again counts as sent again: a broker cannot tell.
-    fn add_real_figures(&self, partitions: &mut Vec<LedgerFigures>) {
+    fn add_real_metrics(&self, partitions: &mut Vec<LedgerMetrics>) {
         for ((id, _), written) in self.topic_partitions().zip(&self.writes().partitions) {
-            let (real, figures) = (self.external_figures(id), grown(partitions, id.index.into()));
-            figures.sent = written.sent;
-            figures.acknowledged += real.acknowledged;
-            figures.outcomes += real.outcomes;
+            let (real, metrics) = (self.external_metrics(id), grown(partitions, id.index.into()));
+            metrics.sent = written.sent;
+            metrics.acknowledged += real.acknowledged;
+            metrics.outcomes += real.outcomes;
         }
     }
 

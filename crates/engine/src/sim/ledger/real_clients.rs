@@ -5,7 +5,7 @@
 use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
-use crate::sim::ExternalFigures;
+use crate::sim::ExternalMetrics;
 use crate::trace::{OutcomeCounts, Repeat};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -18,7 +18,7 @@ pub(in crate::sim) struct PartitionLedger {
     /// or compaction has removed it.
     acknowledged: BTreeMap<(Offset, u64), Acknowledged>,
     /// The sums that need no set.
-    figures: ExternalFigures,
+    metrics: ExternalMetrics,
     /// The offsets of the committed records, without those of aborted transactions.
     stored: Intervals,
     /// Those of them that came with `acks=0`.
@@ -73,7 +73,7 @@ fn narrow(offsets: Range<Offset>) -> Range<u32> {
 
 impl PartitionLedger {
     pub(in crate::sim) fn sent_unacknowledged(&mut self, batch: &Batch) {
-        self.figures.sent_without_acks += u64::from(batch.len());
+        self.metrics.sent_without_acks += u64::from(batch.len());
     }
 
     pub(in crate::sim) fn fetched(&mut self, offsets: Range<Offset>) {
@@ -95,8 +95,8 @@ impl PartitionLedger {
         // A former leader can still acknowledge, until it learns of its successor.
         let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
         let (batch, records) = (batch.clone(), u64::from(batch.len()));
-        self.figures.acknowledged += records;
-        self.figures.outcomes.lost += if is_lost { records } else { 0 };
+        self.metrics.acknowledged += records;
+        self.metrics.outcomes.lost += if is_lost { records } else { 0 };
         let lost_by = is_lost.then_some(event);
         self.acknowledged.insert(key, Acknowledged { batch, lost_by });
         true
@@ -110,8 +110,8 @@ impl PartitionLedger {
     /// Forgets the acknowledgement of a lost batch.
     pub(in crate::sim) fn withdraw(&mut self, base_offset: Offset, batch: &Batch) {
         self.acknowledged.remove(&(base_offset, digest_of(batch).unwrap_or(0)));
-        self.figures.acknowledged -= u64::from(batch.len());
-        self.figures.outcomes.lost -= u64::from(batch.len());
+        self.metrics.acknowledged -= u64::from(batch.len());
+        self.metrics.outcomes.lost -= u64::from(batch.len());
     }
 
     /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
@@ -125,7 +125,7 @@ impl PartitionLedger {
             }
             true
         });
-        self.figures.outcomes.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
+        self.metrics.outcomes.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
     }
 
     /// Reads the leader's log up to its last stable offset.
@@ -180,20 +180,20 @@ impl PartitionLedger {
         self.read_to = (to, epoch);
     }
 
-    pub(in crate::sim) fn figures(&self) -> ExternalFigures {
+    pub(in crate::sim) fn metrics(&self) -> ExternalMetrics {
         let never_fetched = self.stored.without(&self.fetched);
-        ExternalFigures {
+        ExternalMetrics {
             outcomes: OutcomeCounts {
                 stored_twice: self.again.len() as u64,
-                ..self.figures.outcomes
+                ..self.metrics.outcomes
             },
             equal_same_timestamp: self.same_timestamp.count(),
             equal_new_timestamp: self.new_timestamp.count(),
             never_fetched: never_fetched
                 .map(|offsets| u64::from(offsets.end - offsets.start))
                 .sum(),
-            missing_without_acks: (self.figures.sent_without_acks).saturating_sub(self.stored_unacknowledged.count()),
-            ..self.figures
+            missing_without_acks: (self.metrics.sent_without_acks).saturating_sub(self.stored_unacknowledged.count()),
+            ..self.metrics
         }
     }
 

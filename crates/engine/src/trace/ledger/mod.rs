@@ -38,7 +38,7 @@ pub enum LedgerColumn {
 
 /// Number of records in each column. A record counts once per column, and can be in several columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct LedgerFigures {
+pub struct LedgerMetrics {
     /// See [`LedgerColumn::Sent`].
     pub sent: u64,
     /// See [`LedgerColumn::Acknowledged`].
@@ -51,7 +51,7 @@ pub struct LedgerFigures {
     pub lost_relayed: u64,
 }
 
-impl LedgerFigures {
+impl LedgerMetrics {
     /// The part of the lost records that the topic's own producers have written.
     #[must_use]
     pub fn lost_of_producers(&self) -> u64 {
@@ -59,7 +59,7 @@ impl LedgerFigures {
     }
 }
 
-impl Sum for LedgerFigures {
+impl Sum for LedgerMetrics {
     fn sum<I: Iterator<Item = Self>>(all: I) -> Self {
         all.fold(Self::default(), |sum, more| Self {
             sent: sum.sent + more.sent,
@@ -114,7 +114,7 @@ impl SlowestAck {
 /// The records that applications sent, and their acknowledgements and errors.
 ///
 /// For all records, stores only the ranges of ordinals with the same outcome, which are few. In addition, stores a line
-/// per record and an entry per batch, up to [`Ledger::LINES`] of each. The figures cover all records.
+/// per record and an entry per batch, up to [`Ledger::LINES`] of each. The metrics cover all records.
 #[derive(Debug, Clone, Default)]
 pub struct Ledger {
     /// By producer, then by partition.

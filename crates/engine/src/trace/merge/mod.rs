@@ -16,9 +16,9 @@ use std::ops::Range;
 /// held one of the subject.
 const MAX_HELD: u64 = 200_000;
 
-/// Figures of the merge step.
+/// Metrics of the merge step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct MergeFigures {
+pub struct MergeMetrics {
     /// Records that it holds now.
     pub held: u64,
     /// Highest number of records held at the same time.
@@ -47,7 +47,7 @@ pub(super) struct Merge {
     lanes: Vec<Vec<Lane>>,
     /// When to give up the records that are missing before a held one. Some of these records have been released since.
     deadlines: VecDeque<(Micros, KeyId, u32)>,
-    figures: MergeFigures,
+    metrics: MergeMetrics,
 }
 
 /// The records about one subject.
@@ -88,7 +88,7 @@ impl Merge {
             lines: Vec::new(),
             lanes: Vec::new(),
             deadlines: VecDeque::new(),
-            figures: MergeFigures::default(),
+            metrics: MergeMetrics::default(),
         }
     }
 
@@ -147,24 +147,24 @@ impl Merge {
         let line = grown(&mut self.lines, subject.index());
         if sequence <= line.done {
             if line.given_up.remove(&sequence) {
-                self.figures.out_of_order += 1;
-                self.figures.released += 1;
+                self.metrics.out_of_order += 1;
+                self.metrics.released += 1;
             } else {
-                self.figures.duplicates += 1;
+                self.metrics.duplicates += 1;
             }
         } else if sequence == line.done + 1 {
             line.above.remove(&sequence);
             line.done = sequence;
-            self.figures.released += 1;
+            self.metrics.released += 1;
             self.let_go(subject, now);
         } else if line.above.get(&sequence).copied().flatten().is_some() {
-            self.figures.duplicates += 1;
+            self.metrics.duplicates += 1;
         } else {
             line.above.insert(sequence, Some(now));
-            self.figures.held += 1;
-            self.figures.most_held = self.figures.most_held.max(self.figures.held);
+            self.metrics.held += 1;
+            self.metrics.most_held = self.metrics.most_held.max(self.metrics.held);
             self.deadlines.push_back((now + self.timeout_us, subject, sequence));
-            if self.figures.held > MAX_HELD {
+            if self.metrics.held > MAX_HELD {
                 self.give_up_before_the_first(subject, now);
             }
         }
@@ -188,10 +188,10 @@ impl Merge {
             let (sequence, since) = next.remove_entry();
             line.done = sequence;
             match since {
-                Some(since) => self.figures.release(now.saturating_sub(since)),
+                Some(since) => self.metrics.release(now.saturating_sub(since)),
                 None => {
                     line.given_up.insert(sequence);
-                    self.figures.given_up += 1;
+                    self.metrics.given_up += 1;
                 }
             }
         }
@@ -227,14 +227,14 @@ impl Merge {
         }
     }
 
-    /// The figures at `now`.
-    pub(super) fn figures(&self, now: Micros) -> MergeFigures {
+    /// The metrics at `now`.
+    pub(super) fn metrics(&self, now: Micros) -> MergeMetrics {
         if self.deadlines.front().is_none_or(|(due, ..)| *due > now) {
-            return self.figures;
+            return self.metrics;
         }
         let mut later = self.clone();
         later.advance(now);
-        later.figures
+        later.metrics
     }
 
     /// Up to which sequence number all records about a subject are released or given up, and how many of the given-up
@@ -255,7 +255,7 @@ impl Merge {
     }
 }
 
-impl MergeFigures {
+impl MergeMetrics {
     fn release(&mut self, delay_us: Micros) {
         self.held -= 1;
         self.released += 1;

@@ -18,10 +18,10 @@ impl Harness {
         }
     }
 
-    fn comes(&mut self, sequence: u32, now: Micros) -> MergeFigures {
+    fn comes(&mut self, sequence: u32, now: Micros) -> MergeMetrics {
         self.merge.advance(now);
         self.merge.comes(self.subject, sequence, now);
-        self.merge.figures
+        self.merge.metrics
     }
 }
 
@@ -55,9 +55,9 @@ fn records_that_will_never_arrive_are_not_awaited() {
     harness.comes(2, 0);
     harness.comes(4, 0);
     harness.merge.never_comes(harness.subject, 3, 100);
-    assert_eq!(harness.merge.figures.held, 2, "the first may come yet");
+    assert_eq!(harness.merge.metrics.held, 2, "the first may come yet");
     harness.merge.never_comes(harness.subject, 1, 200);
-    let after = harness.merge.figures;
+    let after = harness.merge.metrics;
     assert_eq!((after.held, after.released, after.given_up), (0, 2, 2));
     assert_eq!(harness.comes(3, 300).out_of_order, 1, "stored all the same: it is late");
 }
@@ -67,11 +67,11 @@ fn other_missing_records_are_awaited_until_the_timeout() {
     let mut harness = Harness::new();
     harness.comes(3, 0);
     harness.comes(5, 400);
-    assert_eq!(harness.merge.figures(TIMEOUT - 1).held, 2);
-    let later = harness.merge.figures(TIMEOUT);
+    assert_eq!(harness.merge.metrics(TIMEOUT - 1).held, 2);
+    let later = harness.merge.metrics(TIMEOUT);
     assert_eq!((later.held, later.given_up, later.longest_delay_us), (1, 2, TIMEOUT));
-    assert_eq!(harness.merge.figures(TIMEOUT + 400).held, 0);
-    assert_eq!(harness.merge.figures.held, 2, "looking changes nothing");
+    assert_eq!(harness.merge.metrics(TIMEOUT + 400).held, 0);
+    assert_eq!(harness.merge.metrics.held, 2, "looking changes nothing");
 }
 
 #[test]

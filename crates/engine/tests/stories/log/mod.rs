@@ -355,7 +355,7 @@ impl<'a> Player<'a> {
             .ok_or(format!("{group} still has an offset"))
     }
 
-    /// The recorded lines, if the figures in them are those of the simulation.
+    /// The recorded lines, if the metrics in them are those of the simulation.
     fn tool(&self, step: &Value) -> Result<Value, Needs> {
         let args: Vec<&str> = items(&step["args"]).map(text).collect();
         match (text(&step["tool"]), option(&args, "--group")) {
@@ -377,15 +377,15 @@ impl<'a> Player<'a> {
                         self.program.leader(id)?.high_watermark(),
                     );
                     let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
-                    let figures = [
+                    let metrics = [
                         or_dash(committed),
                         end.to_string(),
                         or_dash(committed.map(|offset| end - offset)),
                     ];
-                    Ok(if first == group && words[3..6] == figures {
+                    Ok(if first == group && words[3..6] == metrics {
                         line.clone()
                     } else {
-                        json!(figures)
+                        json!(metrics)
                     })
                 };
                 items(&step["result"]).map(row).collect()

@@ -49,13 +49,13 @@ pub(super) fn play(story: &Value, setup: &Setup, results: &mut Results) -> Resul
     let read = cluster.longest_gap((from, end), |event| processed(event).is_some());
     results.number("longest_silence_of_acks_s", Some(seconds(acknowledged)));
     results.number("longest_gap_of_consumers_s", Some(seconds(read)));
-    for (name, figure) in [
+    for (name, metric) in [
         ("errors_of_send", "failed"),
         ("acknowledged_but_lost", "lost"),
         ("duplicates", "duplicated"),
         ("out_of_order", "out_of_order"),
     ] {
-        results.number(name, Some(cluster.count(figure) as f64));
+        results.number(name, Some(cluster.count(metric) as f64));
     }
     let elected = cluster.first(
         first,

@@ -131,8 +131,8 @@ impl Player<'_> {
 
     /// `dropped-records-total` of all processes since the story began.
     pub(super) fn dropped(&self) -> u64 {
-        let figures = (0..self.group_count()).map(|group| self.group(group).stream());
-        figures.map(|figures| figures.late + figures.incomplete).sum()
+        let metrics = (0..self.group_count()).map(|group| self.group(group).stream());
+        metrics.map(|metrics| metrics.late + metrics.incomplete).sum()
     }
 
     /// The start of a result's window, in the seconds of the story.

@@ -194,7 +194,7 @@ impl Playback {
         (counts.is_none() && self.now() <= used.at_us).then_some(used.at_us)
     }
 
-    /// Notes the counts from which the control's figure and outcomes count.
+    /// Notes the counts from which the control's metric and outcomes count.
     pub(super) fn count_control(&mut self) {
         let control = self.step().and_then(|step| step.control.as_ref());
         let now = control.map(|control| control.counts(self.run().world()));

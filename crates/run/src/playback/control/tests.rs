@@ -199,7 +199,7 @@ fn a_link_opens_the_control_as_it_was() {
     let opened = Page::from_playback(Playback::at(run, link.step, link.at_us).with_control(link.control));
     assert_eq!((opened.said(), opened.said().len()), (page.said(), 1));
     assert_eq!(opened.playback.control_value(), Some(0));
-    assert_eq!(opened.playback.figure(), page.playback.figure());
+    assert_eq!(opened.playback.metric(), page.playback.metric());
 }
 
 #[test]
@@ -252,11 +252,11 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     page.does(Intent::GoTo(end_us));
     story.act(Command::HoldScript).unwrap();
     story.advance_to(end_us, || true);
-    let figures = |run: &Run| {
+    let metrics = |run: &Run| {
         let all = Measure::of_run(run.focus()).into_iter();
         all.filter(|(name, _)| *name != "events").collect::<Vec<_>>()
     };
-    (!is_of_story && figures(page.playback.run()) == figures(&story)).then(|| "it changes no figure".to_owned())
+    (!is_of_story && metrics(page.playback.run()) == metrics(&story)).then(|| "it changes no figure".to_owned())
 }
 
 /// The lessons whose controls are tried without the sweeps, too.

@@ -16,7 +16,7 @@ fn found(parts: &str, seconds: u64) -> Option<Bottleneck> {
 }
 
 #[test]
-fn each_cause_is_named_with_its_figures() {
+fn each_cause_is_named_with_its_metrics() {
     for (parts, cause, words) in [
         (
             "rate=100;keys=hot:60;processing.ms=40",

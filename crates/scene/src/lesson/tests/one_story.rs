@@ -39,7 +39,7 @@ fn the_value_of_a_measure_is_the_number_in_front_of_it() {
 /// The measures for which the line or the title has another value than the counter. With `has_picture`, the picture
 /// must also have the counter's value among its own.
 fn disagreements(pictures: &StepPictures, has_picture: bool) -> Vec<String> {
-    let Some((name, value)) = pictures.playback().figure() else {
+    let Some((name, value)) = pictures.playback().metric() else {
         return Vec::new();
     };
     let (name, line) = (name.to_lowercase(), line(pictures).map(|line| line.text));
@@ -89,7 +89,7 @@ fn contradictions(pictures: &mut StepPictures, (index, step): (usize, &Step)) ->
         wrong.extend(disagreements(pictures, has_picture));
     });
     // The title is about the end of the clip.
-    if let Some((name, value)) = pictures.playback().figure() {
+    if let Some((name, value)) = pictures.playback().metric() {
         for measure in MEASURES
             .into_iter()
             .filter(|measure| name.to_lowercase().contains(measure))

@@ -194,7 +194,7 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     );
     assert_eq!(queue.marks.title.unwrap().label, "611 wait in producers");
     assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
-    assert_eq!(groups.figures[0].note, "no coordinator");
+    assert_eq!(groups.metrics[0].note, "no coordinator");
     let past = moment.past();
     let states: Vec<&str> = past.people.iter().map(|person| &*person.state).collect();
     assert_eq!(states, ["no broker"; 3]);

@@ -126,11 +126,11 @@ fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
 
 /// What is asked of a broker over what it can write, in the place of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
-    let (ink, figure) = (words::load_ink(permille), percent_rounded(permille.into()));
+    let (ink, metric) = (words::load_ink(permille), percent_rounded(permille.into()));
     let label = line
         .clone()
-        .text(format!("load {figure}"))
-        .or(line.clone().text(figure), space);
+        .text(format!("load {metric}"))
+        .or(line.clone().text(metric), space);
     let (taken, y) = (line.clone().text("load 100 %").width() + 6.0, label.bounds().centre().y);
     let track = Rect::new(line.at.x + taken, y - 2.5, space - taken - 4.0, 5.0);
     let mut shapes = vec![ink.text(label)];

@@ -190,7 +190,7 @@ impl Cell<'_> {
         }
         let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
         let words = words::of_copy(cluster.view, row.partition, self.replica, self.role);
-        sheet.thing(format!("cell-{}", self.id()), rect, words, click).figures =
+        sheet.thing(format!("cell-{}", self.id()), rect, words, click).metrics =
             words::offsets(row.partition, self.replica, self.behind);
     }
 

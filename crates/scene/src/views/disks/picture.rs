@@ -191,12 +191,12 @@ fn head(machine: &Machine) -> Vec<Shape> {
     let mut shapes = vec![
         if is_off { Ink::Edge } else { Ink::Ok }
             .fill()
-            .path(PathData::figure(at, 8.0, &BOLT).closed()),
+            .path(PathData::metric(at, 8.0, &BOLT).closed()),
     ];
     shapes.extend(is_off.then(|| {
         Ink::Bad
             .stroke(2.5)
-            .path(PathData::figure(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
+            .path(PathData::metric(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
     }));
     let full = if frame.w >= NARROW { " full" } else { "" };
     let used = machine.level.as_ref().map(|level| format!("{} %{full}", level.percent));
@@ -246,7 +246,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         shapes.push(Ink::Soft.text(words_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
         shapes.push(Ink::Soft.text(words_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
     }
-    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::figure(at, size, &ARROW).closed());
+    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::metric(at, size, &ARROW).closed());
     match machine.way_to_disk {
         Some(WayToDisk::WrittenBack(left)) => shapes.extend(
             symbols::ring(at, radius, left, Ink::Warn)

@@ -1,4 +1,4 @@
-//! The figures at the head of the view.
+//! The metrics at the head of the view.
 
 use crate::panel::result::Trial;
 use partitura_engine::base::{Micros, PartitionId};
@@ -8,9 +8,9 @@ use partitura_engine::trace::GroupHistory;
 use partitura_run::Run;
 use partitura_words::{counted, grouped, time_down};
 
-/// One figure above the chart.
+/// One metric above the chart.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct GroupFigure {
+pub struct GroupMetric {
     /// For tests.
     pub id: &'static str,
     /// The caption above the value: `Rebalances`.
@@ -23,8 +23,8 @@ pub struct GroupFigure {
     pub is_bad: bool,
 }
 
-fn figure(id: &'static str, name: &'static str, value: impl Into<String>, note: impl Into<String>) -> GroupFigure {
-    GroupFigure {
+fn metric(id: &'static str, name: &'static str, value: impl Into<String>, note: impl Into<String>) -> GroupMetric {
+    GroupMetric {
         id,
         name,
         value: value.into(),
@@ -36,13 +36,13 @@ fn figure(id: &'static str, name: &'static str, value: impl Into<String>, note: 
 const UNKNOWN: &str = "–";
 
 /// `places` are the partitions that the consumers of the group have owned.
-pub fn figures(
+pub fn metrics(
     group: &GroupView,
     history: Option<&GroupHistory>,
     run: &Run,
     places: &[(PartitionId, String)],
     now: Micros,
-) -> Vec<GroupFigure> {
+) -> Vec<GroupMetric> {
     let is_modern = group.protocol == "consumer";
     let state = if group.state.is_empty() { UNKNOWN } else { group.state };
     // Only the coordinator knows the members.
@@ -50,7 +50,7 @@ pub fn figures(
         Some(_) => counted(group.members.into(), "member"),
         None => "no coordinator".to_owned(),
     };
-    let mut standing = figure("state", "State", state, members);
+    let mut standing = metric("state", "State", state, members);
     standing.is_bad = !matches!(group.state, "Stable" | "");
     let assignor = if is_modern {
         run.value(Setting::GROUP_REMOTE_ASSIGNOR)
@@ -67,16 +67,16 @@ pub fn figures(
     } else {
         ("Generation", "")
     };
-    let generation = figure("generation", epoch, group.generation.to_string(), of);
+    let generation = metric("generation", epoch, group.generation.to_string(), of);
     let coordinator = group.coordinator.map_or_else(
         || "none".to_owned(),
         |broker| format!("broker {}", run.world().setup().broker_ids.of(broker)),
     );
     let mut all = vec![
         standing,
-        figure("protocol", "Protocol", protocol, assignor),
+        metric("protocol", "Protocol", protocol, assignor),
         generation,
-        figure("coordinator", "Coordinator", coordinator, ""),
+        metric("coordinator", "Coordinator", coordinator, ""),
     ];
     if let Some(history) = history {
         all.extend(costs(history, places, now));
@@ -85,7 +85,7 @@ pub fn figures(
 }
 
 /// The cost of the rebalances.
-fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [GroupFigure; 3] {
+fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [GroupMetric; 3] {
     let mut going_us = history.rebalancing_us;
     if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
         going_us += now - last.from_us;
@@ -94,14 +94,14 @@ fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) 
         0 => String::new(),
         us => format!("{} in all", time_down(us)),
     };
-    let rebalances = figure("rebalances", "Rebalances", grouped(history.rebalanced), took);
+    let rebalances = metric("rebalances", "Rebalances", grouped(history.rebalanced), took);
     let free = places
         .iter()
         .map(|(place, name)| (history.unowned_us(*place, now), name));
     let sum: Micros = free.clone().map(|(us, _)| us).sum();
     let worst = free.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
     let note = worst.map(|(us, name)| format!("worst {name} {}", time_down(us)));
-    let mut unowned = figure("unowned", "Without owner", none_or(sum), note.unwrap_or_default());
+    let mut unowned = metric("unowned", "Without owner", none_or(sum), note.unwrap_or_default());
     unowned.is_bad = sum > 0;
     [rebalances, unowned, stopped(history, now)]
 }
@@ -111,23 +111,23 @@ fn none_or(us: Micros) -> String {
 }
 
 /// With an eager assignor, all members stop; with a cooperative one, hardly any.
-fn stopped(history: &GroupHistory, now: Micros) -> GroupFigure {
+fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
     const NAME: &str = "Last rebalance";
     let Some(last) = history.rebalances().next_back() else {
-        return figure("stopped", NAME, UNKNOWN, "");
+        return metric("stopped", NAME, UNKNOWN, "");
     };
     let stops = history.stops_of(last, now);
     if stops.had_work == 0 {
-        return figure("stopped", NAME, UNKNOWN, "all were idle");
+        return metric("stopped", NAME, UNKNOWN, "all were idle");
     }
     let value = format!("{} of {} stopped", stops.stopped, stops.had_work);
     let note = match stops.longest_us {
         0 => "no waiting".to_owned(),
         us => format!("for up to {}", time_down(us)),
     };
-    GroupFigure {
+    GroupMetric {
         is_bad: stops.stopped > 0,
-        ..figure("stopped", NAME, value, note)
+        ..metric("stopped", NAME, value, note)
     }
 }
 

@@ -189,13 +189,13 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
     let mut shapes = vec![Ink::Key(colour).fill().rect(rect, 2.0)];
     match end {
         SpanEnd::Open => {}
-        SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::figure(
+        SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::metric(
             at,
             reach,
             &[(0.0, -1.0), (0.0, 1.0)],
         ))),
         SpanEnd::Lost => {
-            let broken = PathData::figure(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
+            let broken = PathData::metric(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
             shapes.push(Ink::Warn.stroke(2.0).path(broken));
         }
         SpanEnd::Crashed => shapes.extend(symbols::cross_symbol(at, reach.min(7.0), Ink::Bad)),

@@ -1,7 +1,7 @@
 //! The data of the view at one moment.
 
 use super::described::{self, Printed};
-use super::head::{self, GroupFigure, Rival, rivals};
+use super::head::{self, GroupMetric, Rival, rivals};
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
@@ -25,8 +25,8 @@ pub struct GroupsScene {
     pub mark: Option<SymptomMark>,
     /// Names and states.
     pub groups: Vec<(String, &'static str)>,
-    /// The figures above the chart, from left to right.
-    pub figures: Vec<GroupFigure>,
+    /// The metrics above the chart, from left to right.
+    pub metrics: Vec<GroupMetric>,
     /// `None` for a group that reads another topic.
     pub offsets: Option<Printed>,
     /// The lag in time, for each row of `offsets`.
@@ -52,7 +52,7 @@ impl GroupsScene {
         Self {
             mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
-            figures: head::figures(group, history, run, &past.places, view.now_us),
+            metrics: head::metrics(group, history, run, &past.places, view.now_us),
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
             members: if is_of_topic {

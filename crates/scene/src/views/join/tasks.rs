@@ -96,17 +96,17 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     let Some(all) = tasks.iter().map(|task| task.rect).reduce(|all, rect| all.union(&rect)) else {
         return;
     };
-    let (name, figures) = (app.group().name(), app.stream());
+    let (name, metrics) = (app.group().name(), app.stream());
     let verb = if is_join { "joins" } else { "counts" };
     let shapes = heading(sheet, scene, (all.centre().x, all.w - 20.0), name, verb);
     sheet.layer("application", shapes);
-    let words = match figures.refusal {
+    let words = match metrics.refusal {
         Some(refusal) => {
             let exception = refusal.exception(app.group().consumer.protocol == Protocol::Classic);
             format!("{name} has refused its topics with a {exception}.")
         }
         None if is_join => {
-            let (joined, missed) = (counted(figures.joined, "record"), grouped(figures.unjoined));
+            let (joined, missed) = (counted(metrics.joined, "record"), grouped(metrics.unjoined));
             format!("{name} has joined {joined}, and found no row for {missed}.")
         }
         None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
@@ -114,7 +114,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     sheet.part(name, all, words, Click::NOTHING);
     sheet.target(Target::Group, all);
     for task in tasks {
-        draw_card(sheet, task, is_join, figures.refusal.is_some());
+        draw_card(sheet, task, is_join, metrics.refusal.is_some());
     }
     rows::draw(sheet, tasks);
     counts::draw(sheet, app, tasks);

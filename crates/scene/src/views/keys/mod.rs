@@ -2,12 +2,12 @@
 //! load of each partition (of the run, or of the person's own file), and the keys that another number of partitions
 //! would move.
 //!
-//! All figures come from `partitura-keys` and from the hashes of the engine. **Invariant:** nothing here sends a
+//! All metrics come from `partitura-keys` and from the hashes of the engine. **Invariant:** nothing here sends a
 //! request over the network.
 
 pub mod change;
 pub mod clients;
-pub mod figures;
+pub mod metrics;
 pub mod run_load;
 pub mod steps;
 pub mod use_own;

@@ -148,7 +148,7 @@ pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
     })
 }
 
-/// Why a file has no figures; `None` if it has some.
+/// Why a file has no metrics; `None` if it has some.
 pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
     if import.rows == 0 {
         return Some("There are no rows.".to_owned());

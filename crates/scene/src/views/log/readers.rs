@@ -29,7 +29,7 @@ pub(crate) struct Reader {
     /// The columns whose records its application has got.
     pub(crate) got: Vec<usize>,
     /// Its committed offset and its lag, in words.
-    pub(crate) figures: String,
+    pub(crate) metrics: String,
     /// Records that it has missed or processed twice; only counts above 0.
     pub(crate) counts: Vec<ReaderCount>,
 }
@@ -44,12 +44,12 @@ pub(crate) struct ReaderCount {
 }
 
 impl Reader {
-    /// The words behind its name: its figures, and whether it lacks a consumer.
+    /// The words behind its name: its metrics, and whether it lacks a consumer.
     pub(crate) fn status(&self) -> String {
-        match (self.owner, self.figures.as_str()) {
-            (Some(_), figures) => figures.to_owned(),
+        match (self.owner, self.metrics.as_str()) {
+            (Some(_), metrics) => metrics.to_owned(),
             (None, "") => "no consumer".to_owned(),
-            (None, figures) => format!("{figures} · no consumer"),
+            (None, metrics) => format!("{metrics} · no consumer"),
         }
     }
 
@@ -99,8 +99,8 @@ impl Reader {
             mood: owner.map_or(Mood::Spare, |owner| ProcessStatus::from_consumer(owner).mood(true)),
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
-            figures: format!("{committed} · lag {}", grouped(own.lag)),
-            // These are figures of the whole topic.
+            metrics: format!("{committed} · lag {}", grouped(own.lag)),
+            // These are metrics of the whole topic.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })
     }

@@ -37,7 +37,7 @@ impl Bin {
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, deliveries: &Deliveries) {
-        let (figures, processed) = (side.model.figures(), &side.history.processed);
+        let (metrics, processed) = (side.model.metrics(), &side.history.processed);
         let mut shapes = Vec::new();
         for worker in deliveries.workers {
             let from = Point::new(worker.rect.right(), worker.rect.centre().y);
@@ -51,7 +51,7 @@ impl Bin {
                 .into_iter()
                 .flat_map(|pair| self.draw_twice(sheet, row, side, deliveries, pair)),
         );
-        let (total, mut has_named) = (figures.processed() + figures.repeated(), false);
+        let (total, mut has_named) = (metrics.processed() + metrics.repeated(), false);
         for (age, message) in (0..).zip(processed) {
             let rect = if twice.is_some_and(|[last, _]| last.id == message.id) {
                 continue;
@@ -68,7 +68,7 @@ impl Bin {
             row.put(sheet, if tile.is_named() { tile } else { tile.quiet_if(true) });
         }
         row.layer(sheet, "bin", shapes);
-        let (name, count) = (side.product.name(), figures.processed());
+        let (name, count) = (side.product.name(), metrics.processed());
         let words = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
         sheet.say(words.clone());
         sheet
@@ -155,7 +155,7 @@ impl Bin {
             let label = words_at(x, frame.bottom() + 0.7 * sheet.font, sheet.font, "twice");
             shapes.push(Ink::Bad.text(label.strong().middle()));
         }
-        let count = side.model.figures().repeated();
+        let count = side.model.metrics().repeated();
         let words = format!(
             "The consumers of {} have done {} again.",
             side.product.title(),

@@ -23,7 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         row.body.x + 0.3 * unit,
         bin.workers_right(row) - Worker::width(row) - 1.3 * unit,
     );
-    let has_losses = side.model.figures().dead + side.model.figures().dropped > 0;
+    let has_losses = side.model.metrics().dead + side.model.metrics().dropped > 0;
     let height = row.body.h * if has_losses { 0.72 } else { 1.0 };
     let width = (right - left).min(2.5 * height);
     let cloud = Rect::new((left + right - width) / 2.0, row.body.y, width, height);

@@ -51,7 +51,7 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, r
     let Some(rect) = draw(sheet, row, room.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
         return;
     };
-    let (rect, count) = (rect.inset(-3.0), side.model.figures().dropped);
+    let (rect, count) = (rect.inset(-3.0), side.model.metrics().dropped);
     let mut shapes = pile_ground(rect, Ink::Bad).to_vec();
     let radius = (0.32 * row.unit).max(7.0);
     shapes.extend(cross_symbol(
@@ -88,7 +88,7 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
         RecordLook::Dead,
         &[],
     );
-    let count = side.model.figures().dead;
+    let count = side.model.metrics().dead;
     let words = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
     sheet.say(words.clone());
     sheet

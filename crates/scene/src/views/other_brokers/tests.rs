@@ -63,7 +63,7 @@ fn a_slow_consumer_holds_up_its_partition_but_only_its_prefetch() {
         [3, 0]
     );
     let rabbitmq = playback.run().world().other_broker(System::RabbitMq).unwrap();
-    assert_eq!(value(&drawing, "bin-rabbitmq"), rabbitmq.figures().processed());
+    assert_eq!(value(&drawing, "bin-rabbitmq"), rabbitmq.metrics().processed());
     let unlimited = picture(&open("kafka-or-rabbitmq;rabbitmq.prefetch=0", 18 * SECOND));
     assert!(value(&unlimited, "rabbitmq-consumer-1") >= 8);
 }

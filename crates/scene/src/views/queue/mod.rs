@@ -4,8 +4,8 @@
 //! [`QueueScene`] holds the data of one moment. Its size is bounded, however many records there are. `src/views/queue`
 //! draws it.
 
-pub mod figures;
 pub mod hand;
+pub mod metrics;
 pub mod scene;
 pub mod sharing;
 pub mod topic;

@@ -1,4 +1,4 @@
-//! What the policy has cost in this run, in figures, and the runs that it can be compared with.
+//! What the policy has cost in this run, in metrics, and the runs that it can be compared with.
 
 use super::standing::StandRow;
 use crate::panel::result::Trial;
@@ -10,7 +10,7 @@ use partitura_engine::trace::DeliveryOutcome;
 use partitura_run::Run;
 use partitura_words::{grouped, seconds_down};
 
-/// One figure.
+/// One metric.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Cost {
     /// A short word, for tests.
@@ -23,7 +23,7 @@ pub struct Cost {
     pub count: u64,
 }
 
-/// The figures of that run so far.
+/// The metrics of that run so far.
 #[must_use]
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
     let (world, tally, failed) = (run.focus(), &run.projections().retries, &retries.counters);

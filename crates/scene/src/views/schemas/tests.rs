@@ -9,7 +9,7 @@ fn schemas(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Schemas, WIDE)
 }
 
-fn figure(playback: &Playback, name: &str) -> usize {
+fn metric(playback: &Playback, name: &str) -> usize {
     Measure::named(name).unwrap().read(playback.run().focus(), None, None) as usize
 }
 
@@ -33,7 +33,7 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
     let mut playback = open("schema-registry", 12_200_000);
     let refused = schemas(&playback);
     assert!(refused.thing("part-registry").words.ends_with("because of currency."));
-    assert_eq!(tiles(&refused).1, figure(&playback, "service_failed"));
+    assert_eq!(tiles(&refused).1, metric(&playback, "service_failed"));
 
     go_to(&mut playback, 22_500_000);
     let broken = schemas(&playback);
@@ -47,7 +47,7 @@ fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
             .words
             .ends_with("without a fitting amount.")
     );
-    assert_eq!((tiles(&broken).0, figure(&playback, "unprocessed")), (6, 6));
+    assert_eq!((tiles(&broken).0, metric(&playback, "unprocessed")), (6, 6));
 }
 
 #[test]

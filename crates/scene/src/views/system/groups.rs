@@ -218,7 +218,7 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
     );
     card.frame(Heading::new(
         title,
-        format!("{} processed", grouped(other.figures().processed())),
+        format!("{} processed", grouped(other.metrics().processed())),
         click,
     ));
 }

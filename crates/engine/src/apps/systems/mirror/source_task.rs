@@ -22,7 +22,7 @@ pub(super) struct SourceTask {
     partitions: Vec<CopiedPartition>,
     /// The id of the copy.
     target: Option<TopicId>,
-    /// The records that it has written there. Only the figures of the run need them.
+    /// The records that it has written there. Only the metrics of the run need them.
     in_target: Sink,
     reader: Reader,
     writer: Writer<SourceRecord>,

@@ -226,7 +226,7 @@ impl OtherBroker {
                     sequence,
                     consumer,
                 });
-                self.figures.add(&item, now);
+                self.metrics.add(&item, now);
                 let is_migrated = matches!(self.product, Product::RabbitMq(_));
                 if let Some(migration) = ctx.downstream.migration.as_mut().filter(|_| is_migrated) {
                     migration.process(MigrationSide::Queue, (subject, sequence), item.sent_us);

@@ -9,7 +9,7 @@
 
 mod config;
 mod consumer;
-mod figures;
+mod metrics;
 mod pulsar;
 mod rabbitmq;
 mod rules;
@@ -18,7 +18,7 @@ mod sqs;
 pub use config::{DeliveryLimit, OtherBrokersConfig, PulsarSubscription, RabbitMqQueueType};
 pub(crate) use config::{SqsQueueType, other_brokers_settings};
 pub use consumer::{MessageInWork, OtherConsumer};
-pub(crate) use figures::OtherBrokerFigures;
+pub(crate) use metrics::OtherBrokerMetrics;
 pub use pulsar::{PulsarOutage, PulsarTopic};
 pub use rabbitmq::RabbitMqQueue;
 pub use rules::{BrokerNotice, DeliveryRules, DeliveryTag, Publication, Subscriber};
@@ -77,7 +77,7 @@ pub struct OtherBroker {
     /// For a message that has come back: that event, which is the cause of its processing.
     returns: BTreeMap<(KeyId, u32), EventId>,
     alarm: Alarm,
-    figures: OtherBrokerFigures,
+    metrics: OtherBrokerMetrics,
 }
 
 impl OtherBroker {
@@ -97,7 +97,7 @@ impl OtherBroker {
             turn: 0,
             returns: BTreeMap::new(),
             alarm: Alarm::default(),
-            figures: OtherBrokerFigures::default(),
+            metrics: OtherBrokerMetrics::default(),
         }
     }
 
@@ -134,7 +134,7 @@ impl OtherBroker {
     }
 
     fn publish(&mut self, item: WorkItem, ctx: &mut Ctx) {
-        self.figures.published += 1;
+        self.metrics.published += 1;
         let body = (item, ctx.cause());
         if self.product.rules().waiting() >= MAX_MESSAGES {
             return self.record(BrokerNotice::Dropped(body, "the model is full"), ctx);
@@ -166,7 +166,7 @@ impl OtherBroker {
                 deliveries,
                 ..
             } => {
-                self.figures.dead += 1;
+                self.metrics.dead += 1;
                 self.returns.remove(&(subject, sequence));
                 ctx.record(Fact::MessageDead {
                     subject,
@@ -175,7 +175,7 @@ impl OtherBroker {
                 });
             }
             BrokerNotice::Dropped((WorkItem { subject, sequence, .. }, _), why) => {
-                self.figures.dropped += 1;
+                self.metrics.dropped += 1;
                 ctx.record(Fact::MessageDropped { subject, sequence, why });
             }
             BrokerNotice::TakenOver => _ = ctx.record_as_cause(Fact::TopicTakenOver),
@@ -236,7 +236,7 @@ impl OtherBroker {
     }
 
     /// What came of its messages.
-    pub fn figures(&self) -> &OtherBrokerFigures {
-        &self.figures
+    pub fn metrics(&self) -> &OtherBrokerMetrics {
+        &self.metrics
     }
 }

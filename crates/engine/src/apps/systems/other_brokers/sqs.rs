@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 /// How far a FIFO queue looks for a message whose group is free.
 const LOOK_AHEAD: usize = 256;
-/// A standard queue delivers one of this many oldest messages. AWS promises no order, and gives no figure.
+/// A standard queue delivers one of this many oldest messages. AWS promises no order, and gives no metric.
 const UNORDERED: usize = 3;
 /// The sends that a FIFO queue takes in one second.
 const FIFO_RATE: u32 = 300;

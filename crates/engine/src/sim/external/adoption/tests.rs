@@ -167,7 +167,7 @@ impl Client {
 }
 
 #[test]
-fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records() {
+fn the_first_topic_replaces_the_placeholder_and_gets_the_metrics_of_its_records() {
     let mut client = Client::new();
     assert!(client.0.awaits_first_topic());
     let orders = client.create("orders", 2);

@@ -138,7 +138,7 @@ impl FlowScene {
             click,
             rect,
             words,
-            figures: String::new(),
+            metrics: String::new(),
             value,
         });
     }

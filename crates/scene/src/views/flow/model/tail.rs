@@ -6,7 +6,7 @@ use super::{Moment, Story};
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{KeyMark, RecordLook};
 use partitura_engine::base::{KeyId, NodeId};
-use partitura_engine::observe::EffectFigures;
+use partitura_engine::observe::EffectMetrics;
 use partitura_engine::trace::PartialCount;
 use partitura_lesson::Detail;
 use partitura_run::projections::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
@@ -26,7 +26,7 @@ pub(in crate::views::flow) enum Tail {
 /// The effects of the processed records.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(in crate::views::flow) struct FlowDatabase {
-    pub(in crate::views::flow) effects: EffectFigures,
+    pub(in crate::views::flow) effects: EffectMetrics,
     /// The records that were sent, for its size.
     pub(in crate::views::flow) sent: u64,
 }

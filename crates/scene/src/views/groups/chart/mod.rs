@@ -237,7 +237,7 @@ fn label(
     None
 }
 
-/// The short form, and the one with all figures.
+/// The short form, and the one with all metrics.
 fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (String, String) {
     let one = &told.rebalance;
     // The classic protocol knows the new generation only when all members have joined.

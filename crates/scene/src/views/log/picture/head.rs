@@ -1,4 +1,4 @@
-//! The line above a log: its name, its broker, its symptom, and as many figures as fit.
+//! The line above a log: its name, its broker, its symptom, and as many metrics as fit.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
@@ -78,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         (&copy.next, Ink::Warn),
         (&batch, Ink::Text),
         (&place, Ink::Soft),
-        (&copy.figures, Ink::Soft),
+        (&copy.metrics, Ink::Soft),
         (&copy.size, Ink::Soft),
     ];
     let (mut room, gap) = (right - left, 0.8 * font);
@@ -107,7 +107,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     sheet.layer(format!("head-{}", log.id), shapes);
 
-    let facts = [&copy.role, &copy.figures, &copy.size, &copy.last_batch]
+    let facts = [&copy.role, &copy.metrics, &copy.size, &copy.last_batch]
         .into_iter()
         .filter(|fact| !fact.is_empty());
     let facts = Vec::from_iter(facts.map(String::as_str)).join(" · ");

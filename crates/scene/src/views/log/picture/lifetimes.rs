@@ -42,7 +42,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let bar = |top: f64| ink.fill().rect(Rect::new(x - half, top, 2.0 * half, floor - top), 2.0);
         let tip = |y: f64, side: f64| {
             ink.fill()
-                .path(PathData::figure(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed())
+                .path(PathData::metric(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed())
         };
         match lifetime.beyond {
             Some(Beyond::Future) => shapes.extend([bar(top + 2.0 * half - 1.0), tip(top + 2.0 * half, -1.0)]),

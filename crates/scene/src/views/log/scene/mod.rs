@@ -102,7 +102,7 @@ pub(crate) struct LogCopy {
     /// At most three groups. Only the copy that consumers read has any.
     pub(crate) readers: Vec<Reader>,
     /// Its first and its next offset, in words.
-    pub(crate) figures: String,
+    pub(crate) metrics: String,
     /// Its size, in words.
     pub(crate) size: String,
     /// For each column: its width, from 0 to 1, in proportion to its bytes. Empty if all columns are equally wide.
@@ -191,10 +191,10 @@ impl LogScene {
             .max();
         for copy in self.topics.iter_mut().flat_map(|topic| &mut topic.copies) {
             if !details.has(Detail::Offsets) {
-                copy.figures.clear();
+                copy.metrics.clear();
             }
             if !details.has(Detail::Lag) && !details.has(Detail::Commits) {
-                copy.readers.iter_mut().for_each(|reader| reader.figures.clear());
+                copy.readers.iter_mut().for_each(|reader| reader.metrics.clear());
             }
             // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
             let is_unusual = copy
@@ -224,14 +224,14 @@ impl LogScene {
         self
     }
 
-    /// Leaves out the figures and forecasts that would answer an open question.
+    /// Leaves out the metrics and forecasts that would answer an open question.
     pub(crate) fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
             topic.policy.clear();
             for copy in &mut topic.copies {
-                (copy.figures, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
+                (copy.metrics, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
                 for reader in &mut copy.readers {
-                    (reader.figures, reader.counts) = Default::default();
+                    (reader.metrics, reader.counts) = Default::default();
                 }
                 let closed = copy
                     .states
@@ -368,7 +368,7 @@ impl TopicFacts<'_> {
             brackets: brackets::brackets(&strip, log, &decided),
             is_in_transaction: own().next().is_some(),
             lines: lines.map(|(at, next)| (at < next && is_read).then(|| strip.border(at))),
-            figures: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
+            metrics: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
             size: bytes_down(log.bytes()),
             widths: Vec::new(),
             next: cleanup.next(),

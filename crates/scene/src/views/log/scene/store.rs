@@ -58,7 +58,7 @@ pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: D
         is_in_transaction: false,
         lines: [None; 2],
         readers: Vec::new(),
-        figures: String::new(),
+        metrics: String::new(),
         widths: Vec::new(),
         next: String::new(),
         last_batch: String::new(),

@@ -293,12 +293,12 @@ fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
 #[test]
 fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
     let scene = at(&mut run("topic-to-topic", &[]), 30_000, None);
-    let figures = |scene: LogScene| scene.topics[1].copies[0].readers[0].status();
+    let metrics = |scene: LogScene| scene.topics[1].copies[0].readers[0].status();
     let drawing = |details| scene.clone().with_details(ShownDetails::Chosen(details));
     let lag = partitura_lesson::Details::NONE.with(Detail::Lag);
-    assert_eq!(figures(drawing(lag)), "committed offset 7 · lag 1");
-    assert_eq!(figures(drawing(lag).without_answers()), "");
-    assert_eq!(figures(drawing(partitura_lesson::Details::NONE)), "");
+    assert_eq!(metrics(drawing(lag)), "committed offset 7 · lag 1");
+    assert_eq!(metrics(drawing(lag).without_answers()), "");
+    assert_eq!(metrics(drawing(partitura_lesson::Details::NONE)), "");
 }
 
 #[test]

@@ -80,9 +80,9 @@ pub(super) fn draw(
     }
     let (near, far) = board.gap(side);
     let size = (0.78 * (far - near).abs()).min(1.25 * board.pitch);
-    let figure = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
+    let metric = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
     let mood = if owner == side { Mood::Works } else { Mood::Spare };
-    shapes.extend(Consumer::new(mood).shapes(figure.centre(), 0.5 * size));
+    shapes.extend(Consumer::new(mood).shapes(metric.centre(), 0.5 * size));
     row.layer(sheet, name, shapes);
 
     let words = format!(
@@ -90,12 +90,12 @@ pub(super) fn draw(
         if owner == side { "with effects" } else { note }
     );
     if is_queue {
-        sheet.part("consumers of rabbitmq", figure, words, Click::NOTHING);
+        sheet.part("consumers of rabbitmq", metric, words, Click::NOTHING);
     } else {
         let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
         sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
-        sheet.target(Target::Group, figure);
-        sheet.part(&group, figure, words, Click::NOTHING);
+        sheet.target(Target::Group, metric);
+        sheet.part(&group, metric, words, Click::NOTHING);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The data of the view at one moment.
 
-use super::figures::{QueueFigureRow, rows, summary};
+use super::metrics::{QueueMetricRow, rows, summary};
 use super::sharing::{ShareBand, bands};
 use super::topic::TopicBand;
 use super::work::WorkBand;
@@ -19,8 +19,8 @@ pub struct QueueScene {
     pub topic: TopicBand,
     /// The share groups.
     pub shares: Vec<ShareBand>,
-    /// The comparison of all three by their figures.
-    pub rows: Vec<QueueFigureRow>,
+    /// The comparison of all three by their metrics.
+    pub rows: Vec<QueueMetricRow>,
     /// A summary in a few sentences.
     pub summary: String,
     /// A free name for another group. `None` if no further group can be added.

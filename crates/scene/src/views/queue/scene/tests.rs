@@ -46,18 +46,18 @@ impl Played {
     }
 }
 
-fn figure(scene: &QueueScene, id: &str, column: usize) -> String {
+fn metric(scene: &QueueScene, id: &str, column: usize) -> String {
     let row = scene.rows.iter().find(|row| row.id == id).expect("a row");
-    row.figures[column]
+    row.metrics[column]
         .as_ref()
-        .map_or_else(String::new, |figure| figure.text.clone())
+        .map_or_else(String::new, |metric| metric.text.clone())
 }
 
 #[test]
 fn features_that_a_run_does_not_use_are_hidden() {
     let scene = Played::with(&[]).at_ms(3_000);
     assert!(scene.work.is_none() && scene.shares.is_empty());
-    assert_eq!(figure(&scene, "replay", 0), "");
+    assert_eq!(metric(&scene, "replay", 0), "");
     assert_eq!(scene.next_group, Some("billing"));
 }
 
@@ -67,8 +67,8 @@ fn acknowledged_messages_leave_the_queue_but_stay_in_the_topic() {
     let work = scene.work.as_ref().expect("a queue");
     assert!(work.deleted > 50, "{work:?}");
     assert!(scene.topic.kept >= work.deleted);
-    assert_eq!(figure(&scene, "replay", 0), "0");
-    assert_eq!(figure(&scene, "who", 0), "3 of 3 workers");
+    assert_eq!(metric(&scene, "replay", 0), "0");
+    assert_eq!(metric(&scene, "who", 0), "3 of 3 workers");
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_dead_workers_message_is_delivered_again_after_its_visibility_timeout() {
     let later = played.at_ms(8_000);
     let work = later.work.as_ref().unwrap();
     assert_eq!((work.stuck().0, work.reappeared), (0, 1));
-    assert_eq!(figure(&later, "again", 0), "1");
+    assert_eq!(metric(&later, "again", 0), "1");
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn the_records_of_all_partitions_count_as_not_done() {
     let partitions = played.0.focus().view().partitions;
     let lag: u64 = partitions.iter().map(|partition| partition.lag).sum();
     let row = scene.rows.iter().find(|row| row.id == "oldest").unwrap();
-    let note = row.figures[1].as_ref().map(|figure| figure.note.clone());
+    let note = row.metrics[1].as_ref().map(|metric| metric.note.clone());
     assert_eq!(note, Some(format!("{lag} not done")));
 }
 
@@ -150,9 +150,9 @@ fn each_record_of_a_share_group_shows_its_state() {
     played.fault(NodeId::ShareConsumer(1), ProcessFault::Crash);
     let after = played.at_ms(8_100);
     assert_eq!(after.shares[0].hands[0].status, ProcessStatus::Crashed);
-    assert_eq!(figure(&after, "who", 2), "2 of 3 members");
+    assert_eq!(metric(&after, "who", 2), "2 of 3 members");
     // Records of partitions that only this member reads wait for its session timeout of 45 s.
     let later = played.at_ms(12_000);
     assert!(later.shares[0].unread > 0, "{:?}", later.shares[0].hands);
-    assert_ne!(figure(&later, "held", 2), "0");
+    assert_ne!(metric(&later, "held", 2), "0");
 }

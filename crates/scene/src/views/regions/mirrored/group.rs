@@ -65,7 +65,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     };
     let (own, twice) = (
         scale.stretch(column.copy_lane, longest),
-        column.pair.figures.processed_twice,
+        column.pair.metrics.processed_twice,
     );
     for (_, lane) in column.logs() {
         let radius = 0.36 * lane.h;

@@ -68,7 +68,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
             Ink::Bad.stroke(2.5).rect(own, 6.0),
         ]);
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
-        let text = format!("{} only in {name}", column.count(pair.figures.not_copied));
+        let text = format!("{} only in {name}", column.count(pair.metrics.not_copied));
         let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
             .strong()
             .middle();
@@ -76,7 +76,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         captions.add_near(Ink::Bad, column.edges(), &label, &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
-    let words = format!("Only {name} has {}.", counted(pair.figures.not_copied, "record"));
+    let words = format!("Only {name} has {}.", counted(pair.metrics.not_copied, "record"));
     sheet.part(&part_name(origin, "tail"), own, words, Click::NOTHING);
 }
 

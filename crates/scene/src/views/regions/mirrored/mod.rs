@@ -68,7 +68,7 @@ impl<'w> Column<'w> {
         (self.source_lane.x, self.source_lane.right())
     }
 
-    /// A figure of the topic. It may be larger than what the one partition in the picture shows.
+    /// A metric of the topic. It may be larger than what the one partition in the picture shows.
     fn count(&self, records: u64) -> String {
         match self.pair.source.topic.partition_count() {
             1 => grouped(records),
@@ -90,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let Some(of_east) = LogPair::from_world(world, Region::East) else {
         return sheet.nothing_to_show("The topic or its remote topic does not exist now.");
     };
-    let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.figures.written > 0);
+    let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0);
     let shows_west = world.mirror_copy().is_some_and(|copy| copy.topic == sheet.world.topic);
     let main = if shows_west { Region::West } else { Region::East };
     let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));

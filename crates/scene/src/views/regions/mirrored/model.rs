@@ -17,8 +17,8 @@ pub(super) struct LogPair<'w> {
     pub(super) source: RegionLog<'w>,
     pub(super) copy: RegionLog<'w>,
     pub(super) partition: u16,
-    /// The figures of all partitions.
-    pub(super) figures: Mirrored,
+    /// The metrics of all partitions.
+    pub(super) metrics: Mirrored,
     /// The records that MirrorMaker has fetched last, and how long ago they left the source.
     pub(super) fetched: Option<(Range<Offset>, Micros)>,
     /// Whether MirrorMaker runs in the region of the copy; `None` if that has none.
@@ -68,7 +68,7 @@ impl<'w> LogPair<'w> {
             source: RegionLog::new(region, source, partition, source_log, |offset| offset)?,
             copy: RegionLog::new(region.other(), copy, partition, copy_log, in_source)?,
             partition,
-            figures: east.mirrored_from(region)?,
+            metrics: east.mirrored_from(region)?,
             fetched: last_fetch(source.world(), source.topic_id()?.partition_at(partition)),
             mirror_runs,
         })
@@ -78,7 +78,7 @@ impl<'w> LogPair<'w> {
     pub(super) fn tail(&self) -> Range<Offset> {
         let end = self.source.stored.end;
         // The marker of a transaction is never copied.
-        if self.figures.not_copied == 0 {
+        if self.metrics.not_copied == 0 {
             end..end
         } else {
             self.copy.stored.end..end
@@ -94,7 +94,7 @@ impl<'w> LogPair<'w> {
         };
         let common = self.source.processed.iter().flat_map(with_copy);
         common
-            .filter(|stretch| !stretch.is_empty() && self.figures.processed_twice > 0)
+            .filter(|stretch| !stretch.is_empty() && self.metrics.processed_twice > 0)
             .collect()
     }
 

@@ -1,6 +1,6 @@
-//! Figures that compare a system around Kafka with the logs, and those of stream applications.
+//! Metrics that compare a system around Kafka with the logs, and those of stream applications.
 
-use crate::apps::application::{Migration, Sink, StreamFigures};
+use crate::apps::application::{Migration, Sink, StreamMetrics};
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{KeyId, Micros, NodeId, System};
 use crate::log::LogEntry;
@@ -60,7 +60,7 @@ impl World {
             is_due && !events.has(row.subject, row.sequence) && !expired.contains(row.subject, row.sequence)
         });
         let missing_events = missing.count() as u64;
-        let (rows, events) = (rows.figures(), events.figures());
+        let (rows, events) = (rows.metrics(), events.metrics());
         Some(DatabaseAgreement {
             rows: rows.applied,
             events: events.applied,
@@ -111,7 +111,7 @@ impl<'w> Focus<'w> {
 
     /// The sums of the group's stream application.
     #[must_use]
-    pub fn stream(self) -> StreamFigures {
+    pub fn stream(self) -> StreamMetrics {
         self.downstreams[self.group].stream
     }
 

@@ -1,4 +1,4 @@
-//! Compares the work queue, the topic and the share groups by the figures of this run.
+//! Compares the work queue, the topic and the share groups by the metrics of this run.
 
 use super::hand::running;
 use super::sharing::ShareBand;
@@ -11,40 +11,40 @@ use partitura_words::{counted, grouped, seconds_down};
 
 /// A row of the comparison.
 #[derive(Debug, Clone, PartialEq)]
-pub struct QueueFigureRow {
+pub struct QueueMetricRow {
     /// A short id for tests.
     pub id: &'static str,
     /// The label of the row.
     pub name: &'static str,
-    /// The reason why the three figures differ.
+    /// The reason why the three metrics differ.
     pub why: &'static str,
-    /// The figures of the work queue, the topic with its group, and the share groups. `None` for each one
+    /// The metrics of the work queue, the topic with its group, and the share groups. `None` for each one
     /// that the run does not have.
-    pub figures: [Option<QueueFigure>; 3],
+    pub metrics: [Option<QueueMetric>; 3],
 }
 
-/// One figure of a row.
+/// One metric of a row.
 #[derive(Debug, Clone, PartialEq)]
-pub struct QueueFigure {
+pub struct QueueMetric {
     /// The formatted value.
     pub text: String,
     /// The text below the value.
     pub note: String,
-    /// Whether the figure is a cost or a warning.
+    /// Whether the metric is a cost or a warning.
     pub warns: bool,
 }
 
 /// A count that is a warning if it is above zero.
-fn bad(count: u64, note: String) -> QueueFigure {
-    QueueFigure {
+fn bad(count: u64, note: String) -> QueueMetric {
+    QueueMetric {
         text: grouped(count),
         note,
         warns: count > 0,
     }
 }
 
-fn plain(text: &str, note: &str) -> QueueFigure {
-    QueueFigure {
+fn plain(text: &str, note: &str) -> QueueMetric {
+    QueueMetric {
         text: text.to_owned(),
         note: note.to_owned(),
         warns: false,
@@ -61,16 +61,16 @@ fn until(left_us: Micros, otherwise: String) -> String {
 
 /// The rows of the comparison.
 #[must_use]
-pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<QueueFigureRow> {
+pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<QueueMetricRow> {
     let mut readings = Readings::new(run.focus());
     let mut read = |measure| readings.value(measure, None);
-    let row = |id, name, why, figures: [QueueFigure; 3]| {
-        let [queue, stream, share] = figures;
-        QueueFigureRow {
+    let row = |id, name, why, metrics: [QueueMetric; 3]| {
+        let [queue, stream, share] = metrics;
+        QueueMetricRow {
             id,
             name,
             why,
-            figures: [work.map(|_| queue), Some(stream), (!shares.is_empty()).then_some(share)],
+            metrics: [work.map(|_| queue), Some(stream), (!shares.is_empty()).then_some(share)],
         }
     };
     let kept = grouped(topic.kept);
@@ -171,7 +171,7 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
     ]
 }
 
-fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [QueueFigure; 3] {
+fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [QueueMetric; 3] {
     let workers = work.map_or((0, 0), |band| running(&band.hands));
     let hands = shares.iter().map(|band| running(&band.hands));
     let members = hands.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
@@ -189,7 +189,7 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Que
 
 /// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
-fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [QueueFigure; 3] {
+fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [QueueMetric; 3] {
     let at_most = |us: Micros| format!("at most {} each", seconds_down(us));
     let sharing = &run.world().setup().broker.sharing;
     let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
@@ -214,8 +214,8 @@ fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[Shar
     ]
 }
 
-impl QueueFigureRow {
-    /// The column titles. Screen readers announce one with each figure.
+impl QueueMetricRow {
+    /// The column titles. Screen readers announce one with each metric.
     #[must_use]
     pub fn columns() -> [&'static str; 3] {
         ["Work queue", "Topic and group", "Share group"]

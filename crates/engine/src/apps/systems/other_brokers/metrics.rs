@@ -6,7 +6,7 @@ use crate::wire::WorkItem;
 
 /// Sums over the messages of one model.
 #[derive(Debug, Clone, Default)]
-pub struct OtherBrokerFigures {
+pub struct OtherBrokerMetrics {
     /// Messages that were published.
     pub published: u64,
     /// Of these, those that it did not take: without a route, above its rate, after a timeout, or beyond its bound.
@@ -20,7 +20,7 @@ pub struct OtherBrokerFigures {
     subjects: Vec<(u32, Micros)>,
 }
 
-impl OtherBrokerFigures {
+impl OtherBrokerMetrics {
     pub(super) fn add(&mut self, item: &WorkItem, now: Micros) {
         let is_repeat = self.sink.has(item.subject, item.sequence);
         self.sink.apply(item.subject, item.sequence, false);
@@ -33,12 +33,12 @@ impl OtherBrokerFigures {
 
     /// Messages that were processed, each counted once.
     pub fn processed(&self) -> u64 {
-        self.sink.figures().applied
+        self.sink.metrics().applied
     }
 
     /// How often a message was processed again.
     pub fn repeated(&self) -> u64 {
-        self.sink.figures().repeated
+        self.sink.metrics().repeated
     }
 
     /// The longest time from `send()` to the end of processing, of one subject or of all.

@@ -1,4 +1,4 @@
-//! The figure of a step, and the few measures that change in the step. The form of a question offers them, too.
+//! The metric of a step, and the few measures that change in the step. The form of a question offers them, too.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -6,7 +6,7 @@ use super::state::EditorState;
 use crate::components::button::button;
 use crate::components::form::{TextField, note, warning};
 use crate::worker;
-use partitura_lesson::{FieldPath, Figure};
+use partitura_lesson::{FieldPath, Metric};
 use partitura_run::measure_change::MeasureChange;
 use yew::prelude::*;
 
@@ -78,21 +78,21 @@ impl Fields<'_> {
         }
     }
 
-    pub(super) fn figure_form(&self, step: usize) -> Html {
-        let figure = FieldPath::step(step).key("figure");
-        let name = self.text_props("Name of the figure", &figure.key("name"));
+    pub(super) fn metric_form(&self, step: usize) -> Html {
+        let metric = FieldPath::step(step).key("figure");
+        let name = self.text_props("Name of the figure", &metric.key("name"));
         let aside = Some(name.value.clone()).filter(|name| !name.is_empty());
-        let content = if self.draft.has(&figure) {
+        let content = if self.draft.has(&metric) {
             html! {
                 <>
-                    <TextField max_length={Figure::LONGEST_NAME} ..name />
-                    { self.measure_form("The number above the picture", step, vec![figure.clone()]) }
-                    { self.remover("Remove the figure", "The figure", &figure) }
+                    <TextField max_length={Metric::LONGEST_NAME} ..name />
+                    { self.measure_form("The number above the picture", step, vec![metric.clone()]) }
+                    { self.remover("Remove the figure", "The figure", &metric) }
                 </>
             }
         } else {
             let add = self.editor.callback(move |editor, measure: String| {
-                editor.on_add(move |draft| draft.add_figure(step, &measure)).emit(());
+                editor.on_add(move |draft| draft.add_metric(step, &measure)).emit(());
             });
             let other = button("quiet", "").on(add.reform(|_| "lag".to_owned()));
             html! {

@@ -9,14 +9,14 @@ use partitura_engine::sim::World;
 
 /// A measure with a name.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Figure {
-    /// Name of the figure, such as `Processed twice`.
+pub struct Metric {
+    /// Name of the metric, such as `Processed twice`.
     pub name: String,
     /// The measure whose value is shown.
     pub observe: Checkpoint,
 }
 
-impl Figure {
+impl Metric {
     /// Maximum length of a name, in characters.
     pub const LONGEST_NAME: usize = 32;
 
@@ -42,7 +42,7 @@ impl Figure {
     }
 
     /// Current value. `before` is the [value](Checkpoint::observe) at the start of the clip. Returns `None` without it
-    /// if the figure counts from there.
+    /// if the metric counts from there.
     #[must_use]
     pub fn value(&self, before: Option<u64>, world: &World) -> Option<u64> {
         let now = self.observe.observe(world);

@@ -1,12 +1,12 @@
-//! The figure of a step in a draft.
+//! The metric of a step in a draft.
 
 use super::{Counted, Draft, FieldPath};
-use crate::Figure;
+use crate::Metric;
 use toml_edit::InlineTable;
 
 /// `under_replicated` gives `Under replicated`.
 fn usual_name(measure: &str) -> String {
-    let mut name: String = measure.replace('_', " ").chars().take(Figure::LONGEST_NAME).collect();
+    let mut name: String = measure.replace('_', " ").chars().take(Metric::LONGEST_NAME).collect();
     if let Some(first) = name.get_mut(..1) {
         first.make_ascii_uppercase();
     }
@@ -14,16 +14,16 @@ fn usual_name(measure: &str) -> String {
 }
 
 impl Draft {
-    /// Gives a step that measure of the whole run as its figure, in place of any other. Returns the field of its name.
-    pub fn add_figure(&mut self, step: usize, measure: &str) -> FieldPath {
-        let figure = FieldPath::step(step).key("figure");
+    /// Gives a step that measure of the whole run as its metric, in place of any other. Returns the field of its name.
+    pub fn add_metric(&mut self, step: usize, measure: &str) -> FieldPath {
+        let metric = FieldPath::step(step).key("figure");
         let fields = [("name", usual_name(measure)), ("observe", measure.to_owned())];
-        self.set(&figure, InlineTable::from_iter(fields).into());
-        figure.key("name")
+        self.set(&metric, InlineTable::from_iter(fields).into());
+        metric.key("name")
     }
 
-    /// Call it before a checkpoint counts something else. The name of a figure follows, unless it is the author's.
-    pub(super) fn rename_figure(&mut self, checkpoint: &FieldPath, counted: &Counted) {
+    /// Call it before a checkpoint counts something else. The name of a metric follows, unless it is the author's.
+    pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &Counted) {
         let name = checkpoint.key("name");
         if checkpoint.ends_with("figure") && self.text(&name) == usual_name(&self.counted(checkpoint).observe) {
             self.set_text(&name, &usual_name(&counted.observe));
@@ -37,14 +37,14 @@ mod tests {
     use crate::{EMPTY, Scenario};
 
     #[test]
-    fn the_name_of_a_figure_follows_its_measure_until_the_author_changes_it() {
+    fn the_name_of_a_metric_follows_its_measure_until_the_author_changes_it() {
         let mut draft = Draft::open(&Scenario::built_in(EMPTY).unwrap().to_toml()).unwrap();
         draft.push_step(5_000_000, "A", "A.");
-        let (name, path) = (draft.add_figure(0, "lag"), FieldPath::step(0).key("figure"));
+        let (name, path) = (draft.add_metric(0, "lag"), FieldPath::step(0).key("figure"));
         let choose = |draft: &mut Draft, measure| {
             draft.set_counted(&path, &draft.counted(&path).with_measure(measure));
-            let figure = Scenario::parse(&draft.file()).unwrap().steps.remove(0).figure.unwrap();
-            (figure.name, figure.observe.observe.name)
+            let metric = Scenario::parse(&draft.file()).unwrap().steps.remove(0).metric.unwrap();
+            (metric.name, metric.observe.observe.name)
         };
         assert_eq!(
             choose(&mut draft, "live_brokers"),

@@ -5,26 +5,26 @@ use yew::html::IntoPropValue;
 use yew::{AttrValue, Html, Properties, classes, html};
 
 #[derive(PartialEq)]
-pub enum FigureValue {
+pub enum MetricValue {
     /// It is grouped by thousands. Tests read the exact number from `data-value`.
     Count(u64),
     Text(String),
 }
 
-impl IntoPropValue<FigureValue> for u64 {
-    fn into_prop_value(self) -> FigureValue {
-        FigureValue::Count(self)
+impl IntoPropValue<MetricValue> for u64 {
+    fn into_prop_value(self) -> MetricValue {
+        MetricValue::Count(self)
     }
 }
 
-impl IntoPropValue<FigureValue> for String {
-    fn into_prop_value(self) -> FigureValue {
-        FigureValue::Text(self)
+impl IntoPropValue<MetricValue> for String {
+    fn into_prop_value(self) -> MetricValue {
+        MetricValue::Text(self)
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Default)]
-pub enum FigureForm {
+pub enum MetricForm {
     /// An entry of a `<dl>`.
     #[default]
     Listed,
@@ -35,16 +35,16 @@ pub enum FigureForm {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct FigureProps {
+pub struct MetricProps {
     /// `None` in a table, whose headings name the value.
     #[prop_or_default]
     pub name: Option<AttrValue>,
-    pub value: FigureValue,
+    pub value: MetricValue,
     /// A smaller line below the value.
     #[prop_or_default]
     pub note: Option<AttrValue>,
     #[prop_or_default]
-    pub form: FigureForm,
+    pub form: MetricForm,
     /// The value is a cost, or bad news.
     #[prop_or_default]
     pub warns: bool,
@@ -53,7 +53,7 @@ pub struct FigureProps {
     pub mono: bool,
     #[prop_or_default]
     pub title: Option<AttrValue>,
-    /// The `data-testid` of the whole figure.
+    /// The `data-testid` of the whole metric.
     #[prop_or_default]
     pub test_id: Option<AttrValue>,
     /// The `data-testid` of the value.
@@ -63,14 +63,14 @@ pub struct FigureProps {
 
 /// The styles of its place arrange its parts, and give them their sizes.
 #[partitura_component::component]
-pub fn Figure(props: &FigureProps) -> Html {
+pub fn Metric(props: &MetricProps) -> Html {
     let [whole_tag, name_tag, value_tag, note_tag] = match props.form {
-        FigureForm::Listed => ["div", "dt", "dd", "dd"],
-        FigureForm::NameFirst | FigureForm::ValueFirst => ["span", "span", "b", "small"],
+        MetricForm::Listed => ["div", "dt", "dd", "dd"],
+        MetricForm::NameFirst | MetricForm::ValueFirst => ["span", "span", "b", "small"],
     };
     let (text, exact) = match &props.value {
-        FigureValue::Count(count) => (grouped(*count), Some(count.to_string())),
-        FigureValue::Text(text) => (text.clone(), None),
+        MetricValue::Count(count) => (grouped(*count), Some(count.to_string())),
+        MetricValue::Text(text) => (text.clone(), None),
     };
     let class = classes!("figure-value", props.mono.then_some("mono"));
     let value = html! { <@{value_tag} {class} data-testid={props.value_id.clone()} data-value={exact}>{ text }</@> };
@@ -81,7 +81,7 @@ pub fn Figure(props: &FigureProps) -> Html {
             title={props.title.clone()}
             data-testid={props.test_id.clone()}
         >
-            if props.form == FigureForm::ValueFirst { { value }{ " " }{ name } } else { { name }{ value } }
+            if props.form == MetricForm::ValueFirst { { value }{ " " }{ name } } else { { name }{ value } }
             if let Some(note) = &props.note { <@{note_tag} class="figure-note">{ note }</@> }
         </@>
     }

@@ -40,7 +40,7 @@ pub struct TopKey {
 
 /// A load on a number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct LoadFigures {
+pub struct LoadMetrics {
     /// One for each partition, by index.
     pub rows: Vec<PartitionLoad>,
     /// Place of a fair share on the bars, in percent.
@@ -71,12 +71,12 @@ const NAMED: usize = 6;
 
 /// Returns the load that a file shows if `in_file` is given, and else the load that the keys' partitioner causes.
 /// `tile` returns the mark of a key, given its number and its rank.
-pub fn figures(
+pub fn metrics(
     keys: &Keys,
     in_file: Option<&KeyPartitions>,
     partitions: u32,
     tile: &dyn Fn(KeyAt, usize) -> KeyMark,
-) -> LoadFigures {
+) -> LoadMetrics {
     let observed = in_file.and_then(|places| places.shares(keys, partitions));
     let shares = observed.unwrap_or_else(|| shares(keys, partitions));
     let partitions = shares.partitions.len() as u32;
@@ -119,7 +119,7 @@ pub fn figures(
         }
     };
     let busiest = shares.busiest().filter(|(_, share)| share.tally.weight > 0);
-    LoadFigures {
+    LoadMetrics {
         rows,
         fair_at: (total * 100 / count / full) as u64,
         fair: percent_exact((1000 / count) as u64),
@@ -161,38 +161,38 @@ mod tests {
     use super::*;
     use partitura_keys::ONE;
 
-    fn of(list: &[(&str, u128)], partitions: u32) -> LoadFigures {
+    fn of(list: &[(&str, u128)], partitions: u32) -> LoadMetrics {
         let keys = Keys::weighted(list.iter().map(|(key, weight)| (*key, weight * ONE)));
-        figures(&keys, None, partitions, &|_, rank| crate::palette::mark_of_rank(rank))
+        metrics(&keys, None, partitions, &|_, rank| crate::palette::mark_of_rank(rank))
     }
 
     #[test]
     fn a_partition_with_one_very_heavy_key_is_hot() {
-        let figures = of(&[("user-1", 60), ("a", 10), ("b", 10), ("c", 10), ("d", 10)], 6);
-        let row = &figures.rows[2];
-        assert!(row.heat == Heat::Hot && figures.heat == Heat::Hot);
+        let metrics = of(&[("user-1", 60), ("a", 10), ("b", 10), ("c", 10), ("d", 10)], 6);
+        let row = &metrics.rows[2];
+        assert!(row.heat == Heat::Hot && metrics.heat == Heat::Hot);
         assert_eq!(row.bar, 100, "the busiest one's bar is full");
         assert_eq!(row.tiles[0].0.letters, "A", "the heaviest is an A");
-        assert_eq!(figures.top[0].partition, 2);
-        assert_eq!(figures.top[0].share, "60 %");
-        assert!(figures.hottest.unwrap().contains("Only splitting"));
-        assert!(figures.busiest.unwrap().starts_with("P2"));
+        assert_eq!(metrics.top[0].partition, 2);
+        assert_eq!(metrics.top[0].share, "60 %");
+        assert!(metrics.hottest.unwrap().contains("Only splitting"));
+        assert!(metrics.busiest.unwrap().starts_with("P2"));
     }
 
     #[test]
     fn a_fair_share_is_half_a_bar() {
-        let figures = of(&[("a", 1)], 1);
+        let metrics = of(&[("a", 1)], 1);
         assert_eq!(
-            (figures.rows[0].heat, figures.rows[0].bar, figures.fair_at),
+            (metrics.rows[0].heat, metrics.rows[0].bar, metrics.fair_at),
             (Heat::Cool, 50, 50)
         );
-        assert_eq!((figures.skew.as_str(), figures.gini.as_str()), ("1.00", "0.00"));
+        assert_eq!((metrics.skew.as_str(), metrics.gini.as_str()), ("1.00", "0.00"));
     }
 
     #[test]
-    fn no_load_has_no_figures() {
-        let figures = of(&[], 4);
-        assert_eq!((figures.rows.len(), figures.hottest, figures.busiest), (4, None, None));
+    fn no_load_has_no_metrics() {
+        let metrics = of(&[], 4);
+        assert_eq!((metrics.rows.len(), metrics.hottest, metrics.busiest), (4, None, None));
         assert_eq!(of(&[("a", 0)], 3).rows.len(), 3);
         assert_eq!(of(&[("a", 1)], 0).rows.len(), 0);
     }
