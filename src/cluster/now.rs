@@ -5,7 +5,7 @@ use super::store::SectionProps;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use partitura_advisor::Report;
 use partitura_advisor::load::GroupLoad;
-use partitura_advisor::now::{BrokerCopies, Finding, Health};
+use partitura_advisor::now::{BrokerReplicas, Finding, Health};
 use partitura_words::grouped;
 use yew::prelude::*;
 
@@ -19,8 +19,8 @@ pub fn NowSection(SectionProps { report, .. }: &SectionProps) -> Html {
     if report.now.findings.is_empty() && report.groups.is_empty() {
         return Html::default();
     }
-    let brokers = BrokerCopies::all(&report.state);
-    let most = brokers.iter().map(BrokerCopies::total).max().unwrap_or(0);
+    let brokers = BrokerReplicas::all(&report.state);
+    let most = brokers.iter().map(BrokerReplicas::total).max().unwrap_or(0);
     let per_square = most
         .div_ceil(SQUARES_IN_A_ROW * if brokers.len() > FEW_BROKERS { 1 } else { MAX_ROWS })
         .max(1);
@@ -54,7 +54,7 @@ fn finding(finding: &Finding) -> Html {
     }
 }
 
-fn broker(broker: &BrokerCopies, per_square: usize) -> Html {
+fn broker(broker: &BrokerReplicas, per_square: usize) -> Html {
     // One copy affected gets a square, however many are well.
     let squares = broker
         .kinds()
@@ -85,11 +85,11 @@ fn square(kind: &'static str) -> Html {
     html! { <i class="cluster-copy" data-kind={kind} /> }
 }
 
-fn legend(brokers: &[BrokerCopies], per_square: usize) -> Html {
+fn legend(brokers: &[BrokerReplicas], per_square: usize) -> Html {
     let is_shown = |place: &usize| brokers.iter().any(|broker| broker.kinds()[*place].1 > 0);
-    let kinds = (0..BrokerCopies::KINDS.len())
+    let kinds = (0..BrokerReplicas::KINDS.len())
         .filter(is_shown)
-        .map(|place| BrokerCopies::KINDS[place]);
+        .map(|place| BrokerReplicas::KINDS[place]);
     let scale = match per_square {
         1 => "A square is one replica:".to_owned(),
         _ => format!("A square is up to {} replicas:", grouped(per_square as u64)),

@@ -10,7 +10,7 @@ use partitura_library::handbook::HandbookAddress;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
 use partitura_scene::target::Target;
-use partitura_scene::views::log::OpenedCopy;
+use partitura_scene::views::log::OpenedReplica;
 
 #[derive(Default)]
 pub struct PageLayout {
@@ -45,7 +45,7 @@ pub struct PageLayout {
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
     /// The copy whose files the view *Log* shows.
-    pub copy: Option<OpenedCopy>,
+    pub copy: Option<OpenedReplica>,
     /// The thing in the picture whose events are listed.
     pub selected: Option<Target>,
 

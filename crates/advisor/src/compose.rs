@@ -57,7 +57,7 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
         )
     };
 
-    let copies = topic.fewest_copies().max(1);
+    let copies = topic.fewest_replicas().max(1);
     let assignment = joined(
         topic
             .partitions

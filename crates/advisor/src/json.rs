@@ -112,7 +112,7 @@ impl Report {
             &now.offline,
             &now.under_replicated,
             &now.under_min_isr,
-            &now.below_minimum_copies,
+            &now.below_minimum_replicas,
         ]
         .map(index);
         let json = |topic: &TopicState| {

@@ -69,7 +69,7 @@ pub enum Step {
     /// Makes this `min.insync.replicas` the default of the cluster, which the controllers know.
     ShareMinimum(String),
     /// Gives partitions more copies.
-    AddCopies {
+    AddReplicas {
         /// The topic.
         topic: usize,
         /// The copies that each partition has at least afterwards.
@@ -158,7 +158,7 @@ impl Cure {
                 .any(|later| matches!(later, Step::Set { name: again, .. } if *again == name))
         };
         let words = |(place, step): (usize, &Step)| match step {
-            Step::AddCopies { copies, .. } => Some(words::copies(*copies)),
+            Step::AddReplicas { copies, .. } => Some(words::copies(*copies)),
             Step::Set { name, value, .. } if !is_set_again(place, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
             Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
@@ -166,7 +166,7 @@ impl Cure {
             Step::Set { .. } | Step::Repair { .. } | Step::AddBrokers(_) => None,
         };
         let mut steps: Vec<(usize, &Step)> = self.steps.iter().enumerate().collect();
-        sort_by_key(&mut steps, |(_, step)| !matches!(step, Step::AddCopies { .. }));
+        sort_by_key(&mut steps, |(_, step)| !matches!(step, Step::AddReplicas { .. }));
         steps.into_iter().filter_map(words).collect()
     }
 
@@ -181,7 +181,7 @@ impl Cure {
     /// The replicas of a partition at the end; none if it keeps its own.
     pub(crate) fn replicas_after(&self, index: u32) -> &[NodeNumber] {
         let after = self.steps.iter().find_map(|step| match step {
-            Step::AddCopies { moves, .. } => {
+            Step::AddReplicas { moves, .. } => {
                 Some(&moves[moves.binary_search_by_key(&index, |one| one.index).ok()?].after)
             }
             _ => None,
@@ -220,7 +220,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         (!list.is_empty()).then(|| (list.len(), format!("{}{more}", named.join("; "))))
     };
     if let Some((partitions, named)) = together(|cure| &cure.would_stop) {
-        let is_above = |topic: &TopicState| topic.minimum() > topic.fewest_copies();
+        let is_above = |topic: &TopicState| topic.minimum() > topic.fewest_replicas();
         let is_never_enough = state.version == Some(KafkaVersion::Before37) && state.topics.iter().any(is_above);
         cautions.push(format!(
             "Do not change the setting now. {} {} too few replicas in sync, and would refuse writes with acks=all at \

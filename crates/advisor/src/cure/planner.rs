@@ -31,12 +31,12 @@ impl<'s> Planner<'s> {
 
     pub(crate) fn cure(&mut self, subject: Subject, change: &Change) -> Cure {
         let mut cure = Cure::default();
-        let offsets_copies = change
+        let offsets_replication_factor = change
             .value(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR)
             .and_then(|copies| copies.parse().ok());
         let missing = change
             .copies
-            .or(offsets_copies)
+            .or(offsets_replication_factor)
             .unwrap_or(0)
             .saturating_sub(self.state.brokers.ids.len());
         let new_brokers = self.state.brokers.free_ids(missing);
@@ -112,7 +112,7 @@ impl<'s> Planner<'s> {
             settings.extend((fewest < minimum).then(|| set_minimum(minimum)));
         }
         if let Some(copies) = change.copies {
-            cure.steps.push(Step::AddCopies {
+            cure.steps.push(Step::AddReplicas {
                 topic: place,
                 copies,
                 is_reassignment: exists,
@@ -130,16 +130,19 @@ impl<'s> Planner<'s> {
                 .binary_search_by_key(&partition.index, |one| one.index)
                 .ok()
                 .map(|place| &moves[place]);
-            let new_copies = moved.map_or(&[][..], |moved| &moved.after[moved.before.len()..]);
-            let running = new_copies.iter().filter(|id| !self.state.brokers.is_down(**id)).count();
-            let needed = effective_min_isr(minimum, partition.replicas.len() + new_copies.len());
+            let added_replicas = moved.map_or(&[][..], |moved| &moved.after[moved.before.len()..]);
+            let running = added_replicas
+                .iter()
+                .filter(|id| !self.state.brokers.is_down(**id))
+                .count();
+            let needed = effective_min_isr(minimum, partition.replicas.len() + added_replicas.len());
             let accepts =
                 partition.leader.is_some() && partition.isr.len() >= topic.needed(partition, self.state.version);
             if accepts && partition.isr.len() + running < needed {
                 cure.would_stop.push(&topic.name, partition.index);
             }
             // A reassignment ends only when all its replicas are in sync.
-            must_wait |= moved.is_some() && (!partition.is_healthy() || running < new_copies.len());
+            must_wait |= moved.is_some() && (!partition.is_healthy() || running < added_replicas.len());
             must_wait |= partition.is_moving && (minimum != topic.minimum() || !moves.is_empty());
             // Each change of the minimum makes the controller forget the eligible replicas (KIP-966).
             if minimum != topic.minimum() || !moves.is_empty() {

@@ -19,7 +19,7 @@ impl Cure {
                 Step::Repair { .. } => now_ms = repair(now_ms, [&mut *left, &mut *right]),
                 // The stage has all brokers that the copies need.
                 Step::AddBrokers(_) | Step::AddControllers | Step::ShareMinimum(_) | Step::HashLikeJava => {}
-                Step::AddCopies {
+                Step::AddReplicas {
                     is_reassignment: true, ..
                 } => {
                     for (number, partition) in stage.partitions.iter().enumerate() {
@@ -30,7 +30,7 @@ impl Cure {
                     }
                     now_ms += STEP_MS;
                 }
-                Step::AddCopies { .. } => {
+                Step::AddReplicas { .. } => {
                     let replicas = stage
                         .partitions
                         .iter()

@@ -42,7 +42,7 @@ pub struct FailureRow {
     /// Those that get a leader that was not in sync, and so lose records.
     pub unclean: PartitionList,
     /// Those that have no copy anywhere else.
-    pub only_copy: PartitionList,
+    pub only_replica: PartitionList,
     /// Those that get another leader.
     pub new_leader: PartitionList,
 }
@@ -65,7 +65,7 @@ pub const FAILURE_COLUMNS: [FailureColumn; 5] = [
     FailureColumn { name: "Lose records", field: "lose_records", is_harm: true, cell: |row| &row.unclean },
     FailureColumn { name: "Offline", field: "offline", is_harm: true, cell: |row| &row.offline },
     FailureColumn { name: "Refuse acks=all", field: "refuse_acks_all", is_harm: true, cell: |row| &row.refusing },
-    FailureColumn { name: "Only replica", field: "only_copy", is_harm: true, cell: |row| &row.only_copy },
+    FailureColumn { name: "Only replica", field: "only_copy", is_harm: true, cell: |row| &row.only_replica },
     FailureColumn { name: "Change leader", field: "change_leader", is_harm: false, cell: |row| &row.new_leader },
 ];
 
@@ -146,7 +146,7 @@ fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
                     (outcome.goes_offline, &mut row.offline),
                     (outcome.starts_refusing, &mut row.refusing),
                     (outcome.is_unclean, &mut row.unclean),
-                    (outcome.is_only_copy, &mut row.only_copy),
+                    (outcome.is_only_replica, &mut row.only_replica),
                     (
                         outcome.leader.is_some() && outcome.leader != partition.leader,
                         &mut row.new_leader,
@@ -207,7 +207,7 @@ fn notes(rows: &[FailureRow], state: &ClusterState, are_zones_guessed: bool) -> 
         let why = "A partition loses records if unclean election is on, and its new leader was not in sync.";
         notes.push(why.to_owned());
     }
-    if rows.iter().any(|row| !row.only_copy.is_empty()) {
+    if rows.iter().any(|row| !row.only_replica.is_empty()) {
         notes.push("An only replica is lost for good with its disk.".to_owned());
     }
     if state.placed_topics().any(|topic| topic.min_isr.is_none()) {

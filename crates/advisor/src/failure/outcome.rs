@@ -19,7 +19,7 @@ pub struct PartitionOutcome {
     /// Whether its new leader was neither in sync nor eligible.
     pub is_unclean: bool,
     /// Whether all its copies are on the failed brokers.
-    pub is_only_copy: bool,
+    pub is_only_replica: bool,
 }
 
 /// Works out the elections of a cluster, and remembers them.
@@ -96,7 +96,7 @@ impl<'s> Elections<'s> {
             goes_offline: partition.leader.is_some() && after.leader.is_none(),
             starts_refusing: after.starts_refusing,
             is_unclean: after.is_unclean,
-            is_only_copy: partition.replicas.iter().filter(is_copy).all(|id| failed.contains(id)),
+            is_only_replica: partition.replicas.iter().filter(is_copy).all(|id| failed.contains(id)),
         }
     }
 }

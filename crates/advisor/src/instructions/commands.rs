@@ -79,7 +79,7 @@ impl Risk {
         topics.retain(|topic| topic.origin != TopicOrigin::StandIn && named.insert(topic.name.clone()));
         check.extend((!topics.is_empty()).then(|| for_each(&topics, describe)));
         // A remark about the brokers' setting does not fit a cure that changes a topic instead.
-        let is_for_topic = |step: &Step| matches!(step, Step::AddCopies { .. });
+        let is_for_topic = |step: &Step| matches!(step, Step::AddReplicas { .. });
         let remark = self
             .rule
             .remark
@@ -126,12 +126,12 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
                 undo: vec![text("Set another value. After finalizing, Kafka refuses to delete it.")],
             }
         }
-        Step::AddCopies {
+        Step::AddReplicas {
             copies,
             is_reassignment,
             ..
         } => {
-            let declared = declared_copies(report, &shared.topics, *copies, *is_reassignment);
+            let declared = declared_replication_factor(report, &shared.topics, *copies, *is_reassignment);
             if *is_reassignment {
                 reassignment(report, shared, *copies, declared)
             } else {
@@ -269,7 +269,7 @@ fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: P
 }
 
 /// The copies in the file that declares the topics. Nothing for topics that exist, and that no file declares.
-fn declared_copies(report: &Report, topics: &[&TopicState], copies: usize, exists: bool) -> Parts {
+fn declared_replication_factor(report: &Report, topics: &[&TopicState], copies: usize, exists: bool) -> Parts {
     let Some(pasted) = report.cluster.topics.get(&topics[0].name) else {
         let value = copies.to_string();
         return super::settings::of_brokers(report, &[(Setting::DEFAULT_REPLICATION_FACTOR.name, &value)]);

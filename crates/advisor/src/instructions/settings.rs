@@ -15,7 +15,7 @@ use partitura_words::{for_count, joined};
 use std::collections::BTreeSet;
 
 const MINIMUM: &str = Setting::MIN_INSYNC_REPLICAS.name;
-const OFFSETS_COPIES: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
+const OFFSETS_REPLICATION_FACTOR: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
 
 /// Kafka's name, and the new value.
 type NewValue<'v> = (&'v str, &'v str);
@@ -101,17 +101,20 @@ fn fits_brokers(report: &Report, topics: &[&TopicState], (name, value): NewValue
     let cured: BTreeSet<&String> = topics.iter().map(|topic| &topic.name).collect();
     let fits = |topic: &TopicState| match cured.contains(&topic.name) {
         true => inherits(topic),
-        false => !inherits(topic) || (topic.minimum()..topic.fewest_copies()).contains(&minimum),
+        false => !inherits(topic) || (topic.minimum()..topic.fewest_replicas()).contains(&minimum),
     };
     let mut all = report.state.topics.iter();
     topics.len() > 1
         && report.cluster.brokers.is_declared
-        && offsets_copies(report) > minimum
+        && offsets_replication_factor(report) > minimum
         && all.all(|topic| topic.origin == TopicOrigin::Declared && fits(topic))
 }
 
-fn offsets_copies(report: &Report) -> usize {
-    number_or_default(&broker_settings(&report.cluster, &report.state), OFFSETS_COPIES) as usize
+fn offsets_replication_factor(report: &Report) -> usize {
+    number_or_default(
+        &broker_settings(&report.cluster, &report.state),
+        OFFSETS_REPLICATION_FACTOR,
+    ) as usize
 }
 
 /// `first` is the first of the topics. The others are written in the same way.
@@ -135,7 +138,7 @@ fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Par
         }
         None => with_tool(topics, (name, value), former),
     };
-    if shared.has_copies_next() {
+    if shared.has_replicas_next() {
         let why = "Lower the minimum first. A new replica counts for it at once, so writes would stop until that \
                    replica is in sync.";
         parts.change.insert(0, text(why));
@@ -150,7 +153,7 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
     let settings = &report.cluster.brokers.settings;
     let mut parts = in_file(settings, "each broker and controller", new);
     let value = |name: &str| new.iter().find(|(set, _)| *set == name)?.1.parse::<usize>().ok();
-    let copies = value(OFFSETS_COPIES.name).unwrap_or_else(|| offsets_copies(report));
+    let copies = value(OFFSETS_REPLICATION_FACTOR.name).unwrap_or_else(|| offsets_replication_factor(report));
     if value(MINIMUM) >= Some(copies) {
         let copies = words::copies(copies);
         let first = format!("__consumer_offsets gets this minimum, too, and has only {copies}. Give it 3 first.");

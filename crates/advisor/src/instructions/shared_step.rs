@@ -59,8 +59,8 @@ impl<'r> SharedStep<'r> {
         sort_by_key(&mut all, |shared| match shared.step() {
             Step::Repair { .. } => 0,
             Step::AddBrokers(_) => 1,
-            _ if shared.has_copies_next() => 2,
-            Step::AddCopies { .. } => 3,
+            _ if shared.has_replicas_next() => 2,
+            Step::AddReplicas { .. } => 3,
             _ => 4,
         });
         all
@@ -69,7 +69,7 @@ impl<'r> SharedStep<'r> {
     fn new(report: &'r Report, steps: &'r [Step], place: usize) -> Self {
         let (topic, moves) = match &steps[place] {
             Step::Repair { topic } => (*topic, None),
-            Step::AddCopies { topic, moves, .. } => (Some(*topic), Some(moves.as_slice())),
+            Step::AddReplicas { topic, moves, .. } => (Some(*topic), Some(moves.as_slice())),
             Step::Set {
                 subject: Subject::Topic(topic),
                 ..
@@ -88,8 +88,8 @@ impl<'r> SharedStep<'r> {
         &self.steps[self.place]
     }
 
-    pub(super) fn has_copies_next(&self) -> bool {
-        matches!(self.steps.get(self.place + 1), Some(Step::AddCopies { .. }))
+    pub(super) fn has_replicas_next(&self) -> bool {
+        matches!(self.steps.get(self.place + 1), Some(Step::AddReplicas { .. }))
     }
 
     fn wording(&self, report: &'r Report) -> Wording<'r> {
@@ -100,7 +100,7 @@ impl<'r> SharedStep<'r> {
         match (self.step(), pasted) {
             (Step::Repair { .. }, _) => Wording::Repair,
             (
-                Step::AddCopies {
+                Step::AddReplicas {
                     copies,
                     is_reassignment,
                     ..
@@ -118,7 +118,7 @@ impl<'r> SharedStep<'r> {
                 new: (name, value),
                 syntax: pasted.settings.notation.syntax,
                 former: Former::new(pasted, name, &self.steps[..self.place]),
-                is_early: self.has_copies_next(),
+                is_early: self.has_replicas_next(),
             },
             (step, _) => Wording::Other(step),
         }

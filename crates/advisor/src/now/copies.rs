@@ -5,7 +5,7 @@ use crate::state::{ClusterState, TopicOrigin};
 
 /// One broker with the numbers of its copies.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct BrokerCopies {
+pub struct BrokerReplicas {
     /// Its id.
     pub id: NodeNumber,
     /// Whether it is known to be down.
@@ -15,7 +15,7 @@ pub struct BrokerCopies {
     copies: [usize; 5],
 }
 
-impl BrokerCopies {
+impl BrokerReplicas {
     /// The states of a copy, the worst first.
     pub const KINDS: [&str; 5] = [
         "offline",
@@ -69,7 +69,7 @@ impl BrokerCopies {
         }
     }
 
-    /// Each of [`BrokerCopies::KINDS`] with its number.
+    /// Each of [`BrokerReplicas::KINDS`] with its number.
     pub fn kinds(&self) -> [(&'static str, usize); 5] {
         std::array::from_fn(|kind| (Self::KINDS[kind], self.copies[kind]))
     }

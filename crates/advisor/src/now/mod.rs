@@ -4,7 +4,7 @@ mod copies;
 mod declared;
 
 pub use crate::diagnosis::Health;
-pub use copies::BrokerCopies;
+pub use copies::BrokerReplicas;
 
 use crate::client_check;
 use crate::cluster::{Cluster, KafkaVersion};
@@ -26,7 +26,7 @@ pub struct Now {
     /// Those with a leader, and a copy that is not in sync.
     pub under_replicated: PartitionList,
     /// Those with fewer copies than their minimum. The version of the brokers decides whether they take writes.
-    pub below_minimum_copies: PartitionList,
+    pub below_minimum_replicas: PartitionList,
     /// Why groups lag, and where the load is uneven. Each is among the findings, too.
     pub diagnoses: Vec<Diagnosis>,
     /// What there is to say, the worst first.
@@ -106,7 +106,7 @@ impl Now {
         for partition in &topic.partitions {
             let needed = topic.needed(partition, version);
             if partition.replicas.len() < topic.minimum() {
-                self.below_minimum_copies.push(&topic.name, partition.index);
+                self.below_minimum_replicas.push(&topic.name, partition.index);
             }
             if partition.is_moving {
                 moving.push(&topic.name, partition.index);
@@ -205,7 +205,7 @@ impl Now {
         let text = format!("{} under-replicated: a replica is not in sync.", subject(&under));
         self.say_of(Health::Broken, text, under);
 
-        let below = self.below_minimum_copies.clone();
+        let below = self.below_minimum_replicas.clone();
         let fact = format!(
             "In {}, min.insync.replicas is above the number of replicas.",
             count(below.len(), "partition")

@@ -272,7 +272,7 @@ impl TopicRun<'_> {
             ));
         }
         if self.report.state.version == Some(KafkaVersion::Before37)
-            && self.topic.minimum() > self.topic.fewest_copies()
+            && self.topic.minimum() > self.topic.fewest_replicas()
         {
             limits.push("The run is Kafka 4.4. It takes the writes that your older brokers refuse.".to_owned());
         }

@@ -6,7 +6,7 @@ use crate::state::ClusterState;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
-pub(super) const OFFSETS_COPIES: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
+pub(super) const OFFSETS_REPLICATION_FACTOR: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
 
 pub(super) static RULES: [Rule; 5] = [
     Rule {
@@ -107,11 +107,12 @@ pub(super) static RULES: [Rule; 5] = [
         check: Check::Brokers(|brokers| {
             // The topic has the brokers' minimum. With 3, three copies would stop at each restart, too.
             let needs_all = brokers.number(Setting::MIN_INSYNC_REPLICAS) > Some(2);
-            let change = Change::default().with(OFFSETS_COPIES, 3);
-            (brokers.number(OFFSETS_COPIES)? == 1).then(|| change.with_if(needs_all, Setting::MIN_INSYNC_REPLICAS, 2))
+            let change = Change::default().with(OFFSETS_REPLICATION_FACTOR, 3);
+            (brokers.number(OFFSETS_REPLICATION_FACTOR)? == 1)
+                .then(|| change.with_if(needs_all, Setting::MIN_INSYNC_REPLICAS, 2))
         }),
         inject_faults: |moment| {
-            moment.with_broker_settings(&[OFFSETS_COPIES, Setting::MIN_INSYNC_REPLICAS]);
+            moment.with_broker_settings(&[OFFSETS_REPLICATION_FACTOR, Setting::MIN_INSYNC_REPLICAS]);
             moment.act(0, "stop", &moment.replicas[..1]);
             8
         },

@@ -16,7 +16,7 @@ use crate::cluster::{Cluster, Settings};
 use crate::cure::{Change, Cure, Planner, Subject};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
-use broker_rules::OFFSETS_COPIES;
+use broker_rules::OFFSETS_REPLICATION_FACTOR;
 use partitura_engine::setup::Setting;
 use partitura_words::capitalised;
 use tiny_sort::stable::sort_by_key;
@@ -108,7 +108,7 @@ impl Risk {
             };
             let mut planner = (!changes.is_empty()).then(|| Planner::new(state))?;
             let case = |(subject, change): (Subject, Change)| Case {
-                cure: match offsets_topic(state).filter(|_| change.sets(OFFSETS_COPIES)) {
+                cure: match offsets_topic(state).filter(|_| change.sets(OFFSETS_REPLICATION_FACTOR)) {
                     Some((place, topic)) => planner.cure(
                         Subject::Topic(place),
                         &topic_rules::sound(&topic.settled(&state.brokers)),
@@ -164,7 +164,10 @@ pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settin
     let mut settings = cluster.brokers.settings.clone();
     if let Some((_, topic)) = offsets_topic(state) {
         for (setting, value) in [
-            (OFFSETS_COPIES, topic.settled(&state.brokers).fewest_copies()),
+            (
+                OFFSETS_REPLICATION_FACTOR,
+                topic.settled(&state.brokers).fewest_replicas(),
+            ),
             (Setting::MIN_INSYNC_REPLICAS, topic.minimum()),
         ] {
             settings.choose(setting.name, value.to_string());

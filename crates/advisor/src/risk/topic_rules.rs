@@ -124,7 +124,7 @@ fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
 
 /// The smallest change after which one broker can be missing, and two copies have each acknowledged record.
 pub(crate) fn sound(topic: &TopicState) -> Change {
-    let fewest = topic.fewest_copies();
+    let fewest = topic.fewest_replicas();
     let wanted = (fewest < 3).then(|| topic.replication_factor.map_or(3, |factor| factor.clamp(3, 5)) as usize);
     let minimum = topic.minimum().clamp(2, wanted.unwrap_or(fewest) - 1);
     let change = Change {

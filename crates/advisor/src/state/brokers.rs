@@ -88,12 +88,12 @@ impl BrokerStates {
         ids.dedup();
 
         let is_known = count.is_some() || !ids.is_empty();
-        let max_copies = cluster.topics.values().filter_map(|topic| topic.replication_factor);
+        let max_replication_factor = cluster.topics.values().filter_map(|topic| topic.replication_factor);
         let by_default = known
             .settings
             .number(Setting::DEFAULT_REPLICATION_FACTOR)
             .map(|copies| copies as u32);
-        let enough = max_copies.chain(by_default).fold(3, u32::max);
+        let enough = max_replication_factor.chain(by_default).fold(3, u32::max);
         let wanted = count
             .or((!is_known).then_some(enough))
             .unwrap_or(0)

@@ -9,8 +9,8 @@ use partitura_engine::setup::Setting;
 
 /// The most copies that are placed for one topic, and for all. Of a larger topic, only the first partitions are
 /// counted.
-const MAX_COPIES: u32 = 30_000;
-const MAX_COPIES_IN_ALL: u32 = 600_000;
+const MAX_REPLICATION_FACTOR: u32 = 30_000;
+const MAX_REPLICAS_IN_ALL: u32 = 600_000;
 const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
 pub(super) fn topics(cluster: &Cluster, brokers: &BrokerStates) -> Vec<TopicState> {
@@ -37,7 +37,7 @@ fn stand_in(cluster: &Cluster, brokers: &BrokerStates) -> Topic {
 }
 
 /// The number of copies that most partitions have. Of two such numbers, the larger.
-fn usual_copies(partitions: &[PartitionNow]) -> Option<u32> {
+fn usual_replication_factor(partitions: &[PartitionNow]) -> Option<u32> {
     let mut counts: Vec<usize> = Vec::new();
     partitions
         .iter()
@@ -53,7 +53,7 @@ struct Placer<'c> {
     brokers: &'c BrokerStates,
     usable: Vec<UsableBroker>,
     random: JavaRandom,
-    copies_left: u32,
+    replicas_left: u32,
 }
 
 impl<'c> Placer<'c> {
@@ -68,7 +68,7 @@ impl<'c> Placer<'c> {
             brokers,
             usable: usable.collect(),
             random: JavaRandom::new(1),
-            copies_left: MAX_COPIES_IN_ALL,
+            replicas_left: MAX_REPLICAS_IN_ALL,
         }
     }
 
@@ -110,7 +110,7 @@ impl<'c> Placer<'c> {
             state.partitions = now.collect();
             // A describe states the copies of the first partition, which may be the odd one.
             let stated = state.replication_factor.filter(|_| !state.is_whole());
-            state.replication_factor = stated.or_else(|| usual_copies(&state.partitions));
+            state.replication_factor = stated.or_else(|| usual_replication_factor(&state.partitions));
             return state;
         }
         state.origin = TopicOrigin::Declared;
@@ -133,8 +133,10 @@ impl<'c> Placer<'c> {
 
     fn place(&mut self, partitions: u32, copies: u32) -> Vec<PartitionNow> {
         let copies = copies.clamp(1, self.usable.len() as u32);
-        let partitions = partitions.min(self.copies_left.min(MAX_COPIES) / copies).max(1);
-        self.copies_left = self.copies_left.saturating_sub(partitions * copies);
+        let partitions = partitions
+            .min(self.replicas_left.min(MAX_REPLICATION_FACTOR) / copies)
+            .max(1);
+        self.replicas_left = self.replicas_left.saturating_sub(partitions * copies);
         let placed = place(&mut self.random, partitions, copies, &self.usable);
         let placed = placed.expect("invariant copies-fit: there is a broker for each replica, and none is fenced");
         let is_down = |broker| self.brokers.is_down(broker);

@@ -83,7 +83,7 @@ impl TopicState {
     }
 
     /// The copies of the partition that has the fewest.
-    pub fn fewest_copies(&self) -> usize {
+    pub fn fewest_replicas(&self) -> usize {
         self.partitions.iter().map(PartitionNow::copies).min().unwrap_or(0)
     }
 

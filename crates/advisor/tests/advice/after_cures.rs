@@ -18,7 +18,7 @@ fn take(step: &Step, cluster: &mut Cluster, state: &ClusterState) {
         Step::AddBrokers(ids) => cluster.brokers.count = Some((state.brokers.ids.len() + ids.len()) as u32),
         Step::AddControllers => cluster.controllers.as_mut().unwrap().count = 3,
         Step::ShareMinimum(_) => cluster.brokers.keep_minimum_alone = Some(false),
-        Step::AddCopies {
+        Step::AddReplicas {
             topic, copies, moves, ..
         } => {
             let Some(topic) = cluster.topics.get_mut(&state.topics[*topic].name) else {

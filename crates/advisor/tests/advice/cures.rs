@@ -6,7 +6,7 @@ use partitura_advisor::cure::Step;
 use partitura_advisor::proof::Standing;
 use partitura_engine::setup::Setting;
 
-const EVERY_COPY: &str = "min.insync.replicas needs every replica";
+const EVERY_REPLICA: &str = "min.insync.replicas needs every replica";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
 
 /// The standing of a risk whose cure has lost some steps, or has them in another order.
@@ -21,7 +21,7 @@ fn standing_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>)
 fn more_copies_alone_do_not_cure_a_minimum_of_three() {
     let report = report(&[&file("pastes/minimum-above-copies.txt")]);
     assert_has(
-        &cure(&report, EVERY_COPY),
+        &cure(&report, EVERY_REPLICA),
         &[
             "## Do",
             "min.insync.replicas=2",
@@ -31,8 +31,8 @@ fn more_copies_alone_do_not_cure_a_minimum_of_three() {
             "--add-config $before",
         ],
     );
-    let only_copies = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddCopies { .. }));
-    assert_eq!(standing_with(report, EVERY_COPY, only_copies), Standing::NotCured);
+    let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
+    assert_eq!(standing_with(report, EVERY_REPLICA, only_replicas), Standing::NotCured);
 }
 
 #[test]
@@ -63,9 +63,9 @@ fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
             "## Check",
         ],
     );
-    let only_copies = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddCopies { .. }));
+    let only_replicas = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddReplicas { .. }));
     assert_eq!(
-        standing_with(report, "Only one replica", only_copies),
+        standing_with(report, "Only one replica", only_replicas),
         Standing::NotCured
     );
 }
@@ -141,7 +141,7 @@ fn new_copies_go_to_other_zones_and_are_spread() {
         .flat_map(|case| &case.cure.steps);
     let moves: Vec<_> = steps
         .filter_map(|step| {
-            if let Step::AddCopies { moves, .. } = step {
+            if let Step::AddReplicas { moves, .. } = step {
                 Some(moves)
             } else {
                 None
@@ -209,7 +209,10 @@ fn the_rules_are_about_the_replicas_that_a_reassignment_leaves() {
 
     let moving = "1,4,2,3/1,2,3/Adding Replicas: 4\tRemoving Replicas: 2,3\tElr: ";
     let shrinking = report(&[&describe("t", "min.insync.replicas=2", &[moving])]);
-    assert_has(&cure(&shrinking, EVERY_COPY), &["under way", r#""replicas":[1,4,2]"#]);
+    assert_has(
+        &cure(&shrinking, EVERY_REPLICA),
+        &["under way", r#""replicas":[1,4,2]"#],
+    );
 }
 
 #[test]
@@ -224,7 +227,7 @@ fn a_cure_is_written_as_the_pasted_file_writes_settings() {
             "spec:\n  config:\n    min.insync.replicas: \"2\"",
         ],
     );
-    let of_brokers = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_COPY);
+    let of_brokers = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
     assert_has(
         &of_brokers,
         &[
@@ -265,7 +268,7 @@ fn the_first_retries_come_with_idempotence() {
 
 #[test]
 fn a_default_of_the_brokers_is_also_set_where_it_wins_over_their_files() {
-    let cure = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_COPY);
+    let cure = cure(&report(&[&file("pastes/compose-three.yml")]), EVERY_REPLICA);
     assert_has(
         &cure,
         &[
@@ -287,14 +290,14 @@ fn an_interval_that_no_record_fits_into_is_raised() {
 fn a_partition_that_no_run_can_reach_leaves_the_others_to_play() {
     let configs = "min.insync.replicas=2,unclean.leader.election.enable=true";
     let report = report(&[&describe("t", configs, &["1,2", "3,2//Elr: 3"])]);
-    assert_eq!(prove(&report, risk(&report, EVERY_COPY)).standing, Standing::Cured);
+    assert_eq!(prove(&report, risk(&report, EVERY_REPLICA)).standing, Standing::Cured);
 }
 
 #[test]
 fn a_lower_minimum_waits_for_an_offline_partition() {
     let report = report(&[&describe("t", "min.insync.replicas=3", &["3,7,1//Elr: 7"])]);
     assert_has(
-        &cure(&report, EVERY_COPY),
+        &cure(&report, EVERY_REPLICA),
         &[
             "would stay offline",
             "Start brokers 1, 3 and 7",
@@ -302,7 +305,7 @@ fn a_lower_minimum_waits_for_an_offline_partition() {
         ],
     );
     assert_eq!(
-        standing_with(report, EVERY_COPY, |steps| _ = steps.remove(0)),
+        standing_with(report, EVERY_REPLICA, |steps| _ = steps.remove(0)),
         Standing::NotCured
     );
 }
@@ -314,7 +317,7 @@ fn each_kind_of_cure_of_a_risk_is_played() {
         describe("three", "min.insync.replicas=3", &["1,2,3"]),
     );
     let report = report(&[&two, &three]);
-    let proof = partitura_advisor::proof::Proof::new(&report, risk(&report, EVERY_COPY)).unwrap();
+    let proof = partitura_advisor::proof::Proof::new(&report, risk(&report, EVERY_REPLICA)).unwrap();
     for topic in ["two", "three"] {
         assert_eq!(
             proof

@@ -4,7 +4,7 @@ use crate::{assert_has, cure, describe, file, prove, report};
 use partitura_advisor::Report;
 use partitura_advisor::proof::Standing;
 
-const ONE_COPY: &str = "Only one replica";
+const ONE_REPLICA: &str = "Only one replica";
 
 /// Each warning with its subjects. The runs must confirm it, and its cure.
 fn warnings(report: &Report) -> Vec<String> {
@@ -49,7 +49,7 @@ fn a_cure_has_the_key_that_its_chart_takes() {
         ),
     ] {
         let report = report(&[&values]);
-        let (cure, cautions) = (cure(&report, ONE_COPY), report.receipts[0].cautions.concat());
+        let (cure, cautions) = (cure(&report, ONE_REPLICA), report.receipts[0].cautions.concat());
         assert_eq!(
             (cure.contains(old), cure.contains(new)),
             (has_old, has_new),
@@ -73,7 +73,7 @@ fn a_key_that_the_chart_ignores_hides_no_risk() {
         &["ignores overrideConfiguration"],
     );
     assert_has(
-        &cure(&report, ONE_COPY),
+        &cure(&report, ONE_REPLICA),
         &["extraConfig: |\n  default.replication.factor=3"],
     );
 }
@@ -81,7 +81,7 @@ fn a_key_that_the_chart_ignores_hides_no_risk() {
 #[test]
 fn two_keys_cure_all_provisioned_topics() {
     let values = file("pastes/many-provisioned-topics.yaml");
-    let all = cure(&report(&[&values]), ONE_COPY);
+    let all = cure(&report(&[&values]), ONE_REPLICA);
     let shared = "kafka:\n  provisioning:\n    replicationFactor: 3";
     assert_has(
         &all,
@@ -98,7 +98,7 @@ fn two_keys_cure_all_provisioned_topics() {
     // The brokers' minimum would stop this topic at each restart.
     let mixed = cure(
         &report(&[&(values + "      - {name: two, replicationFactor: 2}\n")]),
-        ONE_COPY,
+        ONE_REPLICA,
     );
     assert_has(
         &mixed,
@@ -135,7 +135,7 @@ fn more_topics_make_no_cure_longer_but_for_their_replicas() {
     for (form, lines_for_each) in forms {
         let [few, many] = [2, 42].map(|count| {
             let text: String = (0..count).map(|number| form(&format!("t{number}"))).collect();
-            cure(&report(&[&text]), ONE_COPY)
+            cure(&report(&[&text]), ONE_REPLICA)
         });
         assert_eq!(many.lines().count(), few.lines().count() + 40 * lines_for_each, "{few}");
         assert_has(&many, &["t41", "t41", "min.insync.replicas", "## Check"]);
@@ -148,11 +148,11 @@ fn a_minimum_for_the_brokers_waits_for_the_offsets_topic() {
     assert!(
         cure(
             &report(&["offsets.topic.replication.factor=1\ndefault.replication.factor=1"]),
-            ONE_COPY
+            ONE_REPLICA
         )
         .contains(first)
     );
-    assert!(!cure(&report(&["default.replication.factor=1"]), ONE_COPY).contains(first));
+    assert!(!cure(&report(&["default.replication.factor=1"]), ONE_REPLICA).contains(first));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_script_gives_its_topics() {
         ]
     );
     assert_has(
-        &cure(&report, ONE_COPY),
+        &cure(&report, ONE_REPLICA),
         &["--replication-factor 3", "--config min.insync.replicas=2"],
     );
 }

@@ -19,8 +19,8 @@ macro_rules! rules {
 }
 
 rules! {
-    one_copy: "Only one replica", describe("t", "", &["1", "2"]), describe("t", "", &["1,2", "2,1"]);
-    every_copy: "min.insync.replicas needs every replica", describe("t", "min.insync.replicas=3", &["1,2,3"]), sound();
+    one_replica: "Only one replica", describe("t", "", &["1", "2"]), describe("t", "", &["1,2", "2,1"]);
+    every_replica: "min.insync.replicas needs every replica", describe("t", "min.insync.replicas=3", &["1,2,3"]), sound();
     minimum_of_one: "min.insync.replicas=1", describe("t", "", &["1,2,3"]), describe("t", "", &["1"]);
     unclean: "Unclean leader election",
         describe("t", "min.insync.replicas=2,unclean.leader.election.enable=true", &["1,2,3"]),

@@ -81,13 +81,13 @@ hints! {
     Outbox, "dual-write", [SERVICE_WRITES],
         "This is a dual write: no transaction spans a database and Kafka. Write only to the database, with an \
          [outbox].";
-    MoreCopies, "broker-dies", [],
+    MoreReplicas, "broker-dies", [],
         "A [replica] dies with its disk. Raise the `replication.factor`, and let a write need two replicas \
          (`min.insync.replicas`).";
     HigherMinimum, "last-replica", [],
         "A write waits for all [in-sync replicas](ISR), and that can be the leader alone. Require two \
          (`min.insync.replicas`).";
-    SpareCopy, "last-replica", [BROKERS],
+    SpareReplica, "last-replica", [BROKERS],
         "For [availability], have more brokers and replicas (`replication.factor`) than a write needs \
          (`min.insync.replicas`).";
     AcksAll, "what-acks-buys", [],

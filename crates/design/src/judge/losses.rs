@@ -92,12 +92,12 @@ fn of_service(source: Focus) -> Option<Cause> {
 fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
-    let (least, acks) = (way.design.least_copies(focus.topic), way.design.acks(focus.topic));
+    let (least, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));
     let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
-        Some(Hint::MoreCopies.because(format!("{topic} has one replica, and its broker is gone")))
+        Some(Hint::MoreReplicas.because(format!("{topic} has one replica, and its broker is gone")))
     } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
-        Some(Hint::MoreCopies.because(format!(
+        Some(Hint::MoreReplicas.because(format!(
             "each broker with a replica of P{} of {topic} is gone",
             row.index
         )))
@@ -111,7 +111,7 @@ fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
         Some(Hint::AcksAll.because("with acks=0, the producers do not learn that a write has failed"))
     } else {
         let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
-        Some(Hint::SpareCopy.because(format!(
+        Some(Hint::SpareReplica.because(format!(
             "{topic} takes no writes, because they need {least} replicas (min.insync.replicas), and it has {left} left"
         )))
     }

@@ -159,7 +159,7 @@ impl Design {
     }
 
     /// How many copies in sync a write to a topic needs with `acks=all`.
-    fn least_copies(&self, topic: usize) -> u8 {
+    fn min_replicas(&self, topic: usize) -> u8 {
         let topic = &self.setup.topics[topic];
         let least = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
         least.min(topic.replication_factor)
@@ -172,7 +172,7 @@ impl Design {
                 self.setup.topics[*index].replication_factor,
                 self.acks(*index) == Acks::All,
             );
-            (copies > 1, waits_for_all, self.least_copies(*index).min(2), copies)
+            (copies > 1, waits_for_all, self.min_replicas(*index).min(2), copies)
         };
         let topics = self.on_all_ways(Self::topics_to).into_iter();
         topics.min_by_key(strength).unwrap_or_else(|| self.source())

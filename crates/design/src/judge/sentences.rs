@@ -177,7 +177,7 @@ impl Design {
     fn durability(&self) -> String {
         let (index, record) = (self.weakest_topic(), &self.challenge.record);
         let factor = self.setup.topics[index].replication_factor;
-        match (self.acks(index), self.least_copies(index)) {
+        match (self.acks(index), self.min_replicas(index)) {
             _ if factor == 1 => {
                 format!("I use replication factor 1. That is cheap, but {record}s are lost with their broker's disk.")
             }

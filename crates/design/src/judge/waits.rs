@@ -49,7 +49,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
         let partition = format!("P{} of {topic}", row.index);
         return Some(match row.isr.len() + row.elr.len() {
-            0 | 1 => Hint::MoreCopies.because(format!(
+            0 | 1 => Hint::MoreReplicas.because(format!(
                 "{partition} has no other replica in sync, and waits for its broker"
             )),
             _ => Cause::without_hint(format!(
@@ -58,7 +58,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
         });
     }
     if view.partitions.iter().any(|row| row.under_min_isr) {
-        return Some(Hint::SpareCopy.because(format!(
+        return Some(Hint::SpareReplica.because(format!(
             "{topic} takes no writes while it has fewer replicas than min.insync.replicas"
         )));
     }
@@ -97,7 +97,7 @@ fn of_commits(focus: Focus) -> Option<Cause> {
     };
     let brokers = counted(left, "broker");
     (left < u64::from(least)).then(|| {
-        Hint::SpareCopy.because(format!(
+        Hint::SpareReplica.because(format!(
             "{group} cannot commit its {what} with {brokers}: their log needs {least}"
         ))
     })

@@ -30,9 +30,9 @@ enum Effect {
 
 impl Effect {
     fn of(report: &FlawReport) -> Self {
-        let is_unavailable = matches!(report.cause.hint, Some(Hint::SpareCopy | Hint::PatientProducers));
+        let is_unavailable = matches!(report.cause.hint, Some(Hint::SpareReplica | Hint::PatientProducers));
         // A partition without a leader counts no record as lost, although its disks are gone.
-        let is_gone = matches!(report.cause.hint, Some(Hint::MoreCopies | Hint::HigherMinimum));
+        let is_gone = matches!(report.cause.hint, Some(Hint::MoreReplicas | Hint::HigherMinimum));
         match report.flaw {
             Flaw::Lost if is_gone || report.outcomes[DeliveryOutcome::Lost] > 0 => Self::Lost,
             Flaw::Lost if is_unavailable => Self::Refused,
@@ -147,7 +147,7 @@ impl Design {
                     counted(self.setup.brokers.into(), "broker"),
                     topic.name,
                     topic.replication_factor,
-                    self.least_copies(index),
+                    self.min_replicas(index),
                 ),
                 "The fault strikes the leader of its busiest partition first, and then a follower. A broker that dies \
                  loses its disk, and does not come back. A failover takes about 9 s."

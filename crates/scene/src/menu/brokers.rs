@@ -129,9 +129,9 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
     let working: Vec<BrokerId> = view.brokers.iter().filter(works).map(|broker| broker.id).collect();
     let others: Vec<BrokerId> = working.iter().copied().filter(|id| *id != broker.id).collect();
     let partitions = || world.authoritative_image().partitions.values();
-    let max_copies = partitions().map(|state| state.replicas.len()).max().unwrap_or(1);
+    let max_replication_factor = partitions().map(|state| state.replicas.len()).max().unwrap_or(1);
     let reassign = |label, note, brokers: Vec<BrokerId>, command: fn(Vec<BrokerId>) -> Command| {
-        let are_too_few = brokers.len() < max_copies;
+        let are_too_few = brokers.len() < max_replication_factor;
         entry(label, note, MenuAction::Act(command(brokers)))
             .unless(are_too_few, "Too few brokers are left for the replicas. Add one first.")
             .unless(

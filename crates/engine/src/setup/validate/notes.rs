@@ -14,7 +14,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
         setup
             .topics
             .iter()
-            .filter_map(|topic| minimum_above_copies(setup, topic)),
+            .filter_map(|topic| minimum_above_replicas(setup, topic)),
     );
     notes.extend(offsets_without_brokers(setup));
     notes.extend(no_transaction_begins(setup));
@@ -49,7 +49,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
 
 /// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,
 /// `Partition.effectiveMinIsr`).
-fn minimum_above_copies(setup: &Setup, topic: &TopicSetup) -> Option<String> {
+fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
     let copies = topic.replication_factor;
     let commands = setup.commands_for(setup.find_topic(&topic.name)?);
     let commanded = commands.filter_map(|(_, command)| match command {

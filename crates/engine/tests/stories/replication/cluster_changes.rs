@@ -129,7 +129,7 @@ pub(super) fn minimum(story: &Value, setup: &Setup, results: &mut Results) -> Re
     }
     let mut cluster = Cluster::new(&setup);
     if story["id"].as_str().is_some_and(|id| id.contains("above-copies")) {
-        return above_copies(story, cluster, results);
+        return above_replicas(story, cluster, results);
     }
     cluster.place(&story["settings"]["replicas"]);
     let (mut visible_after, mut last) = (Vec::new(), 0);
@@ -167,7 +167,7 @@ fn visible(cluster: &Cluster) -> u64 {
         .map_or(0, |replica| replica.high_watermark)
 }
 
-fn above_copies(story: &Value, mut cluster: Cluster, results: &mut Results) -> Result<(), String> {
+fn above_replicas(story: &Value, mut cluster: Cluster, results: &mut Results) -> Result<(), String> {
     let crash = when(story, "crash:b3")?;
     cluster.run_until(crash);
     results.value("create", &json!("accepted"));

@@ -1,6 +1,6 @@
 //! The brokers: each with its session, the metadata that it has fetched, and its copy of the partition.
 
-use super::log::{LogCopy, MetadataLog};
+use super::log::{MetadataLog, ReplicaLog};
 use super::places::{Places, strip};
 use super::quorum::log_strip;
 use crate::drawing::{Click, Sheet};
@@ -30,7 +30,7 @@ pub(super) fn draw<'r>(
     for (broker, rect) in placed {
         let (status, id) = (ProcessStatus::from_broker(broker, view), broker.id);
         let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
-        let copy = LogCopy {
+        let copy = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
             rect: strip(rect, 0.36, 0.57),
             entries: &log.entries[..log.entries.len().min(fetched as usize)],

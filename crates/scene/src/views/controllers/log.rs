@@ -17,7 +17,7 @@ pub(super) struct MetadataLog<'r> {
 }
 
 /// One copy of the log.
-pub(super) struct LogCopy<'r> {
+pub(super) struct ReplicaLog<'r> {
     /// Its number among the parts that move.
     pub(super) part: u32,
     pub(super) rect: Rect,
@@ -66,7 +66,7 @@ impl<'r> MetadataLog<'r> {
     }
 
     /// The shapes of the entries that have arrived. The others wait for [`MetadataLog::draw_flights`].
-    pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &LogCopy) -> Vec<Shape> {
+    pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &ReplicaLog) -> Vec<Shape> {
         let arrived = sheet.ease(copy.part, "log end", copy.entries.len() as f64 * FINE) / FINE;
         let empty = |place: usize| {
             Ink::Edge

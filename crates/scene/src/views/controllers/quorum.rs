@@ -1,6 +1,6 @@
 //! The controllers: who is active, who follows, and who asks for votes.
 
-use super::log::{LogCopy, MetadataLog};
+use super::log::{MetadataLog, ReplicaLog};
 use super::places::{Places, strip};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -35,7 +35,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
     let active = view.active_controller.and_then(|number| places.controller(number));
     let all = view.controllers.iter().zip(sheet.world.world().controllers());
     for ((seen, controller), &rect) in all.zip(&places.controllers) {
-        let copy = LogCopy {
+        let copy = ReplicaLog {
             part: seen.number.into(),
             rect: log_strip(rect),
             entries: controller.metadata_log(),

@@ -1,6 +1,6 @@
 //! The picture of *Disks* in words.
 
-use super::machine::{CopyRole, Machine};
+use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use partitura_words::{counted, grouped};
 
@@ -42,9 +42,9 @@ impl Machine {
         let own = || self.lanes.iter().filter(|lane| lane.partition.is_some());
         let copies = own().filter_map(|lane| {
             let role = match lane.role {
-                CopyRole::Leader => " (leads)",
-                CopyRole::CatchingUp => " (catches up)",
-                CopyRole::Follower => "",
+                ReplicaRole::Leader => " (leads)",
+                ReplicaRole::CatchingUp => " (catches up)",
+                ReplicaRole::Follower => "",
             };
             Some(format!("P{}{role}", lane.partition?))
         });

@@ -27,7 +27,7 @@ pub(super) struct Machine {
     /// Its places.
     pub(super) places: MachinePlaces,
     /// Its copies of the topic, and then those of all other topics.
-    pub(super) lanes: Vec<CopyLane>,
+    pub(super) lanes: Vec<ReplicaLane>,
     /// How records get from its memory to its disk; `None` while none are on that way.
     pub(super) way_to_disk: Option<WayToDisk>,
 }
@@ -54,7 +54,7 @@ pub(super) enum WayToDisk {
 
 /// What a copy is in its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum CopyRole {
+pub(super) enum ReplicaRole {
     /// It leads.
     Leader,
     /// It follows, or its broker is down.
@@ -65,11 +65,11 @@ pub(super) enum CopyRole {
 
 /// A copy of a partition. It has the same place in each machine.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct CopyLane {
+pub(super) struct ReplicaLane {
     /// `None` for the copies of all other topics. Each of them is one block.
     pub(super) partition: Option<u16>,
     /// Its role.
-    pub(super) role: CopyRole,
+    pub(super) role: ReplicaRole,
     /// Its place on the disk. Its name is below.
     pub(super) rect: Rect,
     /// Its records, oldest first.
@@ -204,12 +204,12 @@ impl Machine {
     }
 
     /// Its copy of a partition.
-    pub(super) fn lane(&self, partition: u16) -> Option<&CopyLane> {
+    pub(super) fn lane(&self, partition: u16) -> Option<&ReplicaLane> {
         self.lanes.iter().find(|lane| lane.partition == Some(partition))
     }
 }
 
-impl CopyLane {
+impl ReplicaLane {
     /// The middle of its upper edge.
     pub(super) fn top(&self) -> Point {
         Point::new(self.rect.centre().x, self.rect.y)
@@ -241,7 +241,7 @@ fn copy_lane(
     row: &PartitionView,
     places: &MachinePlaces,
     scale: &MachineScale,
-) -> CopyLane {
+) -> ReplicaLane {
     let (rect, in_memory) = places.lane(row.index.into(), scale.lanes);
     let replica = replica_of(&world, broker.id, row.index);
     let [start, on_disk, end, lost_end] =
@@ -265,12 +265,12 @@ fn copy_lane(
         }
     };
     let runs = ProcessStatus::from(broker.process).runs();
-    CopyLane {
+    ReplicaLane {
         partition: Some(row.index),
         role: match row.leader {
-            Some(leader) if runs && leader == broker.id => CopyRole::Leader,
-            Some(_) if runs && !row.isr.contains(&broker.id) => CopyRole::CatchingUp,
-            _ => CopyRole::Follower,
+            Some(leader) if runs && leader == broker.id => ReplicaRole::Leader,
+            Some(_) if runs && !row.isr.contains(&broker.id) => ReplicaRole::CatchingUp,
+            _ => ReplicaRole::Follower,
         },
         rect,
         blocks: (first..after(lost_end)).map(block).collect(),
@@ -278,7 +278,7 @@ fn copy_lane(
     }
 }
 
-fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &MachineScale) -> Option<CopyLane> {
+fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &MachineScale) -> Option<ReplicaLane> {
     let partitions = world.authoritative_image().partitions.iter();
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
@@ -290,9 +290,9 @@ fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &
         state: BlockState::Stored,
         from: None,
     };
-    (copies > 0).then(|| CopyLane {
+    (copies > 0).then(|| ReplicaLane {
         partition: None,
-        role: CopyRole::Follower,
+        role: ReplicaRole::Follower,
         rect,
         blocks: (0..copies).map(block).collect(),
         records: [0; 3],

@@ -3,7 +3,7 @@
 use super::blocks::{BlockState, RecordBlock};
 use super::lamps;
 use super::level::{DiskLevel, Stratum};
-use super::machine::{CopyLane, CopyRole, Machine, WayToDisk};
+use super::machine::{Machine, ReplicaLane, ReplicaRole, WayToDisk};
 use super::scene::{DisksScene, Receipts};
 use crate::drawing::{Click, Sheet};
 use crate::palette::NO_RECORD;
@@ -288,14 +288,14 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     shapes
 }
 
-fn lane(lane: &CopyLane) -> Vec<Shape> {
+fn lane(lane: &ReplicaLane) -> Vec<Shape> {
     let (rect, ink, leads) = (
         lane.rect,
         Ink::Key(colour(lane.partition)),
-        lane.role == CopyRole::Leader,
+        lane.role == ReplicaRole::Leader,
     );
     let mut shapes = vec![ink.fill().faded(0.1).rect(rect, 3.0)];
-    shapes.extend((lane.role == CopyRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
+    shapes.extend((lane.role == ReplicaRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
     let (has_both, x, y) = (rect.w >= 44.0, rect.centre().x, rect.bottom() + 10.0);
     if leads {
         shapes.push(symbols::crown(

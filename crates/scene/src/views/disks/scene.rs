@@ -1,7 +1,7 @@
 //! Places the machines in their racks, and the producers above them.
 
 use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
-use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
+use super::machine::{Machine, MachinePlaces, MachineScale, ReplicaRole, replica_of, stretches};
 use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
 use partitura_draw::symbols::Stack;
@@ -115,7 +115,7 @@ impl DisksScene {
     /// Lets the records of a partition come from above to its leader, and from there to the other copies.
     fn connect(&mut self, partition: u16, above: f64) {
         let mut lanes = self.machines.iter().filter_map(|machine| machine.lane(partition));
-        let Some(leader) = lanes.find(|lane| lane.role == CopyRole::Leader).cloned() else {
+        let Some(leader) = lanes.find(|lane| lane.role == ReplicaRole::Leader).cloned() else {
             return;
         };
         let first = leader.blocks.first().map_or(0, |block| block.number);
@@ -132,11 +132,11 @@ impl DisksScene {
                         .checked_sub(first)
                         .and_then(|n| leader.blocks.get(n as usize));
                     block.from = match lane.role {
-                        CopyRole::Leader => Some(Point::new(block.rect.centre().x, above)),
+                        ReplicaRole::Leader => Some(Point::new(block.rect.centre().x, above)),
                         _ => source.map(|source| source.rect.centre()),
                     };
                 }
-                if lane.role == CopyRole::CatchingUp {
+                if lane.role == ReplicaRole::CatchingUp {
                     let [from, to] = [leader.top(), lane.top()].map(|end| Point::new(end.x, top.unwrap_or(end.y)));
                     // A curve rises half as far as its control point. Longer ways go higher, so that they stay apart.
                     let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);

@@ -2,7 +2,7 @@
 
 use super::blocks::BlockState;
 use super::level::Stratum;
-use super::machine::{CopyRole, Machine};
+use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open};
@@ -64,7 +64,7 @@ fn a_new_broker_is_empty_until_copies_are_on_their_way_to_it() {
     let behind = during.machines[3]
         .lanes
         .iter()
-        .filter(|lane| lane.role == CopyRole::CatchingUp);
+        .filter(|lane| lane.role == ReplicaRole::CatchingUp);
     let ends: Vec<_> = behind.map(|lane| lane.rect.centre().x).collect();
     assert!(!ends.is_empty());
     assert_eq!(Vec::from_iter(during.copying.iter().map(|(_, [.., to])| to.x)), ends);

@@ -13,6 +13,6 @@ pub(crate) mod scene;
 mod strip;
 pub mod writers;
 
-pub use scene::OpenedCopy;
+pub use scene::OpenedReplica;
 
 pub(super) use picture::{draw, legend};

@@ -1,7 +1,7 @@
 //! The places of the logs. Texts have a fixed height. Records, bars and readers share the rest of the room.
 
 use crate::drawing::Sheet;
-use crate::views::log::scene::{LogCopy, LogScene, Topic};
+use crate::views::log::scene::{LogScene, ReplicaLog, Topic};
 use crate::views::log::strip::COLUMNS;
 use partitura_draw::Rect;
 use std::ops::Range;
@@ -17,7 +17,7 @@ const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
 /// One copy at its place.
 pub(super) struct PlacedLog<'s> {
     pub(super) topic: &'s Topic,
-    pub(super) copy: &'s LogCopy,
+    pub(super) copy: &'s ReplicaLog,
     /// `orders-0-B3`.
     pub(super) id: String,
     /// The height of a line of text.

@@ -33,7 +33,7 @@ const PARTITIONS: usize = 8;
 const READERS: usize = 3;
 
 /// The copy of a partition whose files are shown.
-pub type OpenedCopy = (PartitionId, BrokerId);
+pub type OpenedReplica = (PartitionId, BrokerId);
 
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
@@ -58,7 +58,7 @@ pub(crate) struct Topic {
     /// Whether it is compacted, and the key of each record is its subject.
     pub(crate) is_table: bool,
     /// The leader of each partition, and the followers that are opened or pointed at.
-    pub(crate) copies: Vec<LogCopy>,
+    pub(crate) copies: Vec<ReplicaLog>,
     /// What is wrong now, beside the title and at the partitions.
     pub(crate) marks: TopicMarks,
     /// Number of partitions for which there is no space.
@@ -71,9 +71,9 @@ pub(crate) struct Topic {
 
 /// One replica's log.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct LogCopy {
+pub(crate) struct ReplicaLog {
     /// Its partition and its broker.
-    pub(crate) id: OpenedCopy,
+    pub(crate) id: OpenedReplica,
     /// Set if it is the remote store, and no broker's copy.
     pub(crate) store: Option<StoreRow>,
     /// `broker 3`.
@@ -120,7 +120,7 @@ impl LogScene {
         palette: &Palette,
         pointed: &Pointed,
         symptoms: &Symptoms,
-        opened: Option<OpenedCopy>,
+        opened: Option<OpenedReplica>,
     ) -> Self {
         let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
         let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
@@ -250,7 +250,7 @@ struct TopicFacts<'a> {
     view: &'a ClusterView,
     palette: &'a Palette,
     pointed: &'a Pointed,
-    opened: Option<OpenedCopy>,
+    opened: Option<OpenedReplica>,
 }
 
 impl TopicFacts<'_> {
@@ -321,7 +321,7 @@ impl TopicFacts<'_> {
         describe(record, self.palette, value)
     }
 
-    fn copy(&self, (id, broker): OpenedCopy, is_read: bool) -> Option<LogCopy> {
+    fn copy(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
         // Below the store, a lost disk is an empty lane.
         let (world, empty) = (self.world, (is_read && self.is_tiered(id)).then(Replica::default));
         let replica = world.replica_at(broker, id).or(empty.as_ref())?;
@@ -350,7 +350,7 @@ impl TopicFacts<'_> {
             ProcessStatus::Running => "follower".to_owned(),
             status => status.broker_words(state),
         };
-        Some(LogCopy {
+        Some(ReplicaLog {
             id: (id, broker),
             store: None,
             broker: format!("broker {}", self.view.broker_ids.of(broker)),

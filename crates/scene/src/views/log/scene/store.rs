@@ -1,6 +1,6 @@
 //! The remote store of a tiered topic, as one more copy of each partition.
 
-use super::LogCopy;
+use super::ReplicaLog;
 use crate::views::log::cleanup::SegmentState;
 use crate::views::log::strip::{Describe, LogStrip, SegmentFrame};
 use partitura_engine::base::{BrokerId, PartitionId};
@@ -19,7 +19,7 @@ pub(crate) struct StoreRow {
 }
 
 /// `reader` is the broker that would read from the store.
-pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> LogCopy {
+pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> ReplicaLog {
     let store = world.remote_store();
     let strip = LogStrip::from_store(store.segments(id), describe);
     let state = |frame: &SegmentFrame| match frame.segments.len() {
@@ -41,7 +41,7 @@ pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: D
     let log_end = world.replica_at(reader, id).map_or(0, |replica| replica.log().end());
     let emptied = store.deleted_end(id).filter(|_| store.segments(id).is_empty());
     let emptied = emptied.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
-    LogCopy {
+    ReplicaLog {
         id: (id, BrokerId(0)),
         store: Some(StoreRow { symptom, emptied }),
         is_down: store.refuses(StoreCall::Read),

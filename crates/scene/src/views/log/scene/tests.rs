@@ -35,7 +35,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
 }
 
 /// A strip as text: each frame with its state and its columns.
-fn drawn(copy: &LogCopy) -> String {
+fn drawn(copy: &ReplicaLog) -> String {
     let symbol = |column: &StripColumn| match &column.content {
         ColumnContent::Record {
             key,
