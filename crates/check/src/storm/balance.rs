@@ -34,7 +34,7 @@ pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<
 /// Why a record may be lost in a retry topic, in the DLQ, or after its redrive.
 fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
-    let has_all_acks = focus.setup().copy_producer(focus.group).acks == Acks::All;
+    let has_all_acks = focus.setup().retry_producer(focus.group).acks == Acks::All;
     // An abort takes back both the record in the next retry topic and the commit. Without any committed offset the
     // consumer then resets to the end, past a record that it has attempted already.
     let may_reset_after_abort = group.application.retries_start_at_latest && group.application.has_transactions();

@@ -5,7 +5,7 @@ use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
-use partitura_engine::apps::application::CopyConfig;
+use partitura_engine::apps::application::RetryRecordConfig;
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
 use partitura_engine::apps::workload::ProducerClock;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
@@ -103,8 +103,10 @@ pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
     // the copy was refused. Other records of its key must follow it, and may not fit.
     let application = &focus.group().application;
     let follows_in_vain = application.keep_order
-        && application.copies != CopyConfig::default()
-        && focus.own_apps().any(|(_, app)| app.failed_copies().next().is_some());
+        && application.copies != RetryRecordConfig::default()
+        && focus
+            .own_apps()
+            .any(|(_, app)| app.failed_retry_writes().next().is_some());
     hanging_transaction(focus, checker)
         .or_else(|| input_ends_in_a_gap(focus, checker))
         .or_else(|| {

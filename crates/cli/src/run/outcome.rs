@@ -42,7 +42,7 @@ pub(super) struct Outcome {
     /// Records that applications have skipped, because they could not process them.
     pub(super) skipped: u64,
     /// Records that block their partition at the end, because their copy cannot be written.
-    pub(super) blocked_by_copy: Vec<BlockedByCopy>,
+    pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
     /// Those of all topics, listed with the first one.
     pub(super) calls_that_threw: Vec<Threw>,
     /// Those of all topics and regions, listed with the first topic.
@@ -86,7 +86,7 @@ pub(super) struct Refused {
 
 /// A record whose copy for a retry topic or the dead-letter topic cannot be written.
 #[derive(Debug, Serialize)]
-pub(super) struct BlockedByCopy {
+pub(super) struct BlockedByRetryWrite {
     /// With its topic: `orders-0`.
     pub(super) partition: String,
     pub(super) offset: u64,
@@ -95,9 +95,9 @@ pub(super) struct BlockedByCopy {
     pub(super) error: &'static str,
 }
 
-impl BlockedByCopy {
+impl BlockedByRetryWrite {
     fn all_in(group: Focus) -> Vec<Self> {
-        let copies = group.failed_copies().into_iter().map(|(_, copy)| Self {
+        let copies = group.failed_retry_writes().into_iter().map(|(_, copy)| Self {
             partition: group.names().partition(copy.partition),
             offset: copy.offset,
             to: group.topic_for(match copy.to {
@@ -284,7 +284,7 @@ impl Outcome {
             send_blocked_us: origin.blocked_us(),
             given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
-            blocked_by_copy: world.groups().flat_map(BlockedByCopy::all_in).collect(),
+            blocked_by_copy: world.groups().flat_map(BlockedByRetryWrite::all_in).collect(),
             calls_that_threw: thrown
                 .map(|(&(call, exception), &times)| Threw { call, exception, times })
                 .collect(),

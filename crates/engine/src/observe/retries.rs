@@ -1,7 +1,7 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
 use crate::apps::application::{Role, SinkMetrics};
-use crate::apps::consumer_app::{ConsumerApp, FailedCopy};
+use crate::apps::consumer_app::{ConsumerApp, FailedRetryWrite};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::client::consumer::ConsumerState;
 use crate::log::{LogEntry, Record, RetryHeaders};
@@ -124,9 +124,9 @@ impl Focus<'_> {
 
     /// The records that block their partition now, because their copy cannot be written. Each has its consumer.
     #[must_use]
-    pub fn failed_copies(&self) -> Vec<(NodeId, FailedCopy)> {
+    pub fn failed_retry_writes(&self) -> Vec<(NodeId, FailedRetryWrite)> {
         let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
-        let copies = numbered.flat_map(|(node, (app, _))| app.failed_copies().map(move |copy| (node, copy)));
+        let copies = numbered.flat_map(|(node, (app, _))| app.failed_retry_writes().map(move |copy| (node, copy)));
         copies
             .filter(|(node, _)| self.application_of(*node) == Some(self.group))
             .collect()

@@ -10,7 +10,7 @@ impl Setup {
     /// The settings of the producer for a group's retries and dead letters. Without `retry.producer` it has acks=all,
     /// and no linger, because the application calls `flush()` after `send()`.
     #[must_use]
-    pub fn copy_producer(&self, group: usize) -> ProducerConfig {
+    pub fn retry_producer(&self, group: usize) -> ProducerConfig {
         let mut producer = self.topics[self.topics_of(group)[0]].producer.clone();
         (producer.acks, producer.linger_us) = (Acks::All, 0);
         let overrides = &self.groups[group].application.copies.producer.0;
@@ -34,11 +34,11 @@ impl Setup {
     }
 
     /// The lowest of all limits for the size of a group's copies, in bytes.
-    pub(crate) fn lowest_copy_limit(&self, group: usize) -> u64 {
+    pub(crate) fn lowest_retry_record_limit(&self, group: usize) -> u64 {
         let of_topic = |role| self.max_message_bytes_for(group, role).0;
         let roles = self.groups[group].side_roles().into_iter();
         let limits = roles.map(|role| of_topic(role).unwrap_or(self.broker.message_max_bytes.into()));
-        let producer = self.copy_producer(group);
+        let producer = self.retry_producer(group);
         limits.fold(producer.buffer_memory.min(producer.max_request_size.into()), u64::min)
     }
 }

@@ -79,13 +79,13 @@ pub struct RetryCounters {
     /// Dead letters sent back to the topic.
     pub redriven: u64,
     /// Sends of a retry, a dead letter or a redrive that failed.
-    pub failed_copies: u64,
+    pub failed_retry_writes: u64,
 }
 
 impl RetryCounters {
     /// A copy that the application has given up no longer counts as sent.
-    fn add_failed_copy(&mut self, to: Destination, is_resent: bool) {
-        self.failed_copies += 1;
+    fn add_failed_retry_write(&mut self, to: Destination, is_resent: bool) {
+        self.failed_retry_writes += 1;
         let sent = match to {
             Destination::Main | Destination::Output(_) => &mut self.redriven,
             Destination::Tier(_) => &mut self.sent_to_retry,
@@ -213,7 +213,7 @@ impl Reads {
                 Destination::Tier(_) => self.retries.sent_to_retry += 1,
                 Destination::DeadLetters => self.retries.sent_to_dead_letters += 1,
             },
-            Fact::CopyFailed { to, is_resent, .. } => self.retries.add_failed_copy(to, is_resent),
+            Fact::CopyFailed { to, is_resent, .. } => self.retries.add_failed_retry_write(to, is_resent),
             _ => {}
         }
         self.journeys.add(event);

@@ -31,9 +31,9 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group.id);
         list.extend(members.filter_map(|consumer| consumer_down(observed, group, consumer)));
     }
-    let failed_copies = failed_copies(observed);
-    blocked_partitions(observed, &failed_copies, list);
-    list.extend(failed_copies);
+    let failed_retry_writes = failed_retry_writes(observed);
+    blocked_partitions(observed, &failed_retry_writes, list);
+    list.extend(failed_retry_writes);
     list.extend(group_stuck(observed));
     list.extend(no_coordinator(observed));
     list.extend(no_owner(observed));
@@ -67,8 +67,8 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
 }
 
 /// Partitions of the topic and of its retry topics that stand still, because a copy cannot be written.
-fn failed_copies(observed: &Observed) -> Vec<Symptom> {
-    let copies = observed.world.failed_copies().into_iter();
+fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
+    let copies = observed.world.failed_retry_writes().into_iter();
     let symptoms = copies.map(|(node, copy)| {
         let what = match copy.to {
             Destination::DeadLetters => "a dead letter",

@@ -215,7 +215,7 @@ config! {
         #[setting(993, redrive.to, Consumers, Choice(&["topic", "retry-topic"]))]
         pub redrives_to_retry_topic: bool = false,
         /// The producer and the topics for its retries and dead letters.
-        pub copies: super::CopyConfig = super::CopyConfig::default(),
+        pub copies: super::RetryRecordConfig = super::RetryRecordConfig::default(),
     }
 }
 

@@ -7,12 +7,12 @@
 //! **Invariant:** this module knows records and settings, but no brokers.
 
 mod config;
-mod copy_config;
 mod downstream;
 mod handled;
 mod keys_in_retry;
 mod migration;
 mod outbox;
+mod retry_record_config;
 mod role;
 mod sink;
 mod stream;
@@ -22,14 +22,14 @@ pub(crate) use config::application_settings;
 pub use config::{
     ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonWhat, RetryDelays, WorkerOrder,
 };
-pub use copy_config::CopyConfig;
-pub(crate) use copy_config::{CopyLimit, ProducerOverrides, copy_settings};
 pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig, downstream_settings};
 pub(crate) use handled::Handled;
 pub use handled::NeverRead;
 pub(crate) use keys_in_retry::KeysInRetry;
 pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide, MigrationStep};
 pub(crate) use outbox::OutboxTable;
+pub use retry_record_config::RetryRecordConfig;
+pub(crate) use retry_record_config::{ProducerOverrides, RetryRecordLimit, retry_record_settings};
 pub use role::Role;
 pub(crate) use sink::Sink;
 pub use sink::SinkMetrics;

@@ -25,5 +25,5 @@ pub struct ConsumerAppConfig {
     /// Topic that the records in its retry topics come from.
     pub original_topic: Arc<str>,
     /// The size in bytes above which its producer, a retry topic or the dead-letter topic may refuse a copy.
-    pub lowest_copy_limit: u64,
+    pub lowest_retry_record_limit: u64,
 }

@@ -12,7 +12,7 @@ mod config;
 mod dead_letters;
 mod deserializer;
 mod emit;
-mod failed_copy;
+mod failed_retry_write;
 mod failing;
 mod interval_commit;
 mod pace;
@@ -36,7 +36,7 @@ mod workers;
 
 pub use by_hand::{CallResults, PolledRecord};
 pub(crate) use config::ConsumerAppConfig;
-pub(crate) use failed_copy::FailedCopy;
+pub(crate) use failed_retry_write::FailedRetryWrite;
 pub use printer::PrintedRecords;
 pub(crate) use printer::{Printer, Printing};
 pub(crate) use results::Output;

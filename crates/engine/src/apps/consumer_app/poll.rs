@@ -9,7 +9,7 @@ use super::sending_on::SendingOn;
 use super::stopped::Stopped;
 use super::transform::Transform;
 use super::workers::Workers;
-use super::{ConsumerApp, FailedCopy, Store};
+use super::{ConsumerApp, FailedRetryWrite, Store};
 use crate::apps::application::{CallName, CommitStrategy, Guarantee, Role};
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::client::consumer::{Call, RecordRange};
@@ -60,7 +60,7 @@ pub(super) struct AppState {
     pub(super) last_ticket: u32,
     pub(super) sending: SendingOn,
     /// At most one for each partition. The consumer may be past the record by now.
-    pub(super) failed_copies: Vec<FailedCopy>,
+    pub(super) failed_retry_writes: Vec<FailedRetryWrite>,
     pub(super) stopped: Stopped,
     pub(super) letters: DeadLetters,
     pub(super) pace: Pace,

@@ -7,7 +7,7 @@
 
 use super::poll::Phase;
 use super::processing::InHand;
-use super::{ConsumerApp, FailedCopy};
+use super::{ConsumerApp, FailedRetryWrite};
 use crate::apps::application::Role;
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
 use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
@@ -106,7 +106,7 @@ impl ConsumerApp {
         let key_bytes = hand.record.key.map(|key| ctx.dictionary().key_bytes(key));
         let header_bytes = headers.sized(&self.config.original_topic).bytes;
         let bytes = estimate_upper_bound(key_bytes, Some(hand.record.value_bytes), header_bytes);
-        u64::from(bytes) > self.config.lowest_copy_limit
+        u64::from(bytes) > self.config.lowest_retry_record_limit
     }
 
     /// Calls `send()` of the producer in this process.
@@ -178,8 +178,8 @@ impl ConsumerApp {
             return;
         };
         match stored {
-            Ok(place) => self.on_copy_stored(index, place, ctx),
-            Err(exception) => self.on_copy_failed(index, exception, ctx),
+            Ok(place) => self.on_retry_write_stored(index, place, ctx),
+            Err(exception) => self.on_retry_write_failed(index, exception, ctx),
         }
         if self.has_workers() {
             self.run_workers(ctx);
@@ -190,7 +190,7 @@ impl ConsumerApp {
         }
     }
 
-    fn on_copy_stored(&mut self, index: usize, (partition, offset): (PartitionId, Offset), ctx: &mut AppCtx) {
+    fn on_retry_write_stored(&mut self, index: usize, (partition, offset): (PartitionId, Offset), ctx: &mut AppCtx) {
         let done = self.state.sending.under_way.remove(index);
         ctx.record(Fact::RecordStoredOn {
             partition,
@@ -202,7 +202,7 @@ impl ConsumerApp {
             self.redriven(done.from, done.offset, ctx.now());
         }
         self.state.workers.end_copy((done.from, done.offset), None);
-        let failed = &mut self.state.failed_copies;
+        let failed = &mut self.state.failed_retry_writes;
         failed.retain(|copy| (copy.partition, copy.offset) != (done.from, done.offset));
         ctx.downstream
             .handled
@@ -211,7 +211,7 @@ impl ConsumerApp {
 
     /// Sends the copy again if that may help. Otherwise the partition stops at the record. A transaction fails
     /// as it does with a result.
-    fn on_copy_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
+    fn on_retry_write_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
         let (error, has_transactions) = (exception.code(), self.config.application.has_transactions());
         let sent = self.state.sending.under_way[index].clone();
         let (to, record) = (sent.relayed.to, sent.relayed.record);
@@ -241,14 +241,14 @@ impl ConsumerApp {
             self.state.sending.under_way.remove(index);
             return;
         }
-        let copy = FailedCopy {
+        let copy = FailedRetryWrite {
             partition: sent.from,
             offset: sent.offset,
             to,
             error,
         };
         if to != Destination::Main {
-            self.note_failed_copy(copy);
+            self.note_failed_retry_write(copy);
         }
         if is_resent {
             self.state.sending.under_way[index].sent_us = ctx.now();

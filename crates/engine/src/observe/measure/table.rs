@@ -221,9 +221,9 @@ measures! { |s|
     fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
         = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
             .flat_map(World::fatal_errors).map(|errors| errors.times).sum::<u64>();
-    failed_copies (Run) "sends to a retry topic or the DLQ that failed" = s.reads().retries.failed_copies;
+    failed_copies (Run) "sends to a retry topic or the DLQ that failed" = s.reads().retries.failed_retry_writes;
     blocked_by_copy (Run) "records that block their partition, because their copy cannot be written"
-        = s.world.failed_copies().len() as u64;
+        = s.world.failed_retry_writes().len() as u64;
 
     // The cluster.
     partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;

@@ -7,8 +7,8 @@ use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
 use crate::apps::application::{
-    CopyLimit, Poison, ProducerOverrides, RetryDelays, application_settings, copy_settings, downstream_settings,
-    stream_settings,
+    Poison, ProducerOverrides, RetryDelays, RetryRecordLimit, application_settings, downstream_settings,
+    retry_record_settings, stream_settings,
 };
 use crate::apps::systems::{DeliveryLimit, other_brokers_settings, regions_settings, systems_settings};
 use crate::apps::work_queue::{WorkQueueConfig, work_queue_settings};
@@ -118,7 +118,7 @@ catalogue! {
     producer_settings [Topic(topics) producer],
     consumer_settings [Group(groups) consumer],
     application_settings [Group(groups) application],
-    copy_settings [Group(groups) application copies],
+    retry_record_settings [Group(groups) application copies],
     downstream_settings [Group(groups) downstream],
     workload_settings [Topic(topics) workload],
     rate_settings [Topic(topics) workload rate],

@@ -5,7 +5,6 @@
 //! together with the field.
 
 mod catalogue;
-mod copy_forms;
 mod default_keys;
 mod forms;
 mod implied;
@@ -14,6 +13,7 @@ mod lists;
 mod log_forms;
 mod needs;
 mod other_brokers;
+mod retry_record_forms;
 mod scoped;
 mod share_group;
 mod simulator_only;

@@ -28,7 +28,7 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         let message = format!("{name} has no effect without {needed}: choose a failure.policy that has them");
         return problem([name, "failure.policy"], message);
     }
-    let producer = setup.copy_producer(group);
+    let producer = setup.retry_producer(group);
     let least = producer.min_delivery_timeout();
     if has_producer && producer.delivery_timeout() < least {
         let message = format!(

@@ -81,7 +81,7 @@ impl World {
                 ..self.setup.topics[self.setup.topics_of(group)[0]].producer.clone()
             }
         } else {
-            self.setup.copy_producer(group)
+            self.setup.retry_producer(group)
         };
         let own_role = match role {
             Role::DeadLetter => application.redrives_to(),
@@ -205,7 +205,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
         has_registry: setup.systems.has_registry,
         printing: None,
         original_topic: setup.topic_for(group, Role::Main).into(),
-        lowest_copy_limit: setup.lowest_copy_limit(group),
+        lowest_retry_record_limit: setup.lowest_retry_record_limit(group),
     };
     ConsumerApp::new(
         Arc::new(config),

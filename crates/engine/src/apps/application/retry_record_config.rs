@@ -5,7 +5,7 @@ use crate::base::config;
 
 /// `max.message.bytes` of a retry topic or a dead-letter topic, in bytes. `None` for that of the original topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct CopyLimit(pub Option<u32>);
+pub struct RetryRecordLimit(pub Option<u32>);
 
 /// Settings of a producer that replace those of another one: Kafka's names, each with its value.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -14,22 +14,22 @@ pub struct ProducerOverrides(pub Vec<(&'static str, String)>);
 config! {
     /// Where the copies differ from the original records. A copy is larger, because of its headers.
     #[derive(Debug, Clone, PartialEq, Eq)]
-    pub struct CopyConfig as copy_settings {
+    pub struct RetryRecordConfig as retry_record_settings {
         /// Settings of the producer that writes retries and dead letters: max.request.size:2000000,acks:1. It has
         /// acks=all and linger.ms=0, and else the settings of the topic's producers.
         #[setting(974, retry.producer, Consumers, form::<ProducerOverrides>(), inherited(false))]
         pub producer: ProducerOverrides = ProducerOverrides::default(),
         /// max.message.bytes of the retry topics. A copy has more headers than its original. If it is too large, its
         /// partition stands still.
-        #[setting(984, retry.max.message.bytes, Consumers, form::<CopyLimit>(), inherited(false))]
-        pub retry_limit: CopyLimit = CopyLimit(None),
+        #[setting(984, retry.max.message.bytes, Consumers, form::<RetryRecordLimit>(), inherited(false))]
+        pub retry_limit: RetryRecordLimit = RetryRecordLimit(None),
         /// max.message.bytes of the dead-letter topic. If a dead letter is too large, its partition stands still.
-        #[setting(994, dead.letter.max.message.bytes, Consumers, form::<CopyLimit>(), inherited(false))]
-        pub dead_letter_limit: CopyLimit = CopyLimit(None),
+        #[setting(994, dead.letter.max.message.bytes, Consumers, form::<RetryRecordLimit>(), inherited(false))]
+        pub dead_letter_limit: RetryRecordLimit = RetryRecordLimit(None),
     }
 }
 
-impl CopyConfig {
+impl RetryRecordConfig {
     /// The own `max.message.bytes` of the topic that consumers with that role read.
     #[must_use]
     pub fn limit_for(&self, role: Role) -> Option<u32> {

@@ -3,7 +3,7 @@
 use super::Setting;
 use super::forms::Written;
 use super::kind::wrong;
-use crate::apps::application::{CopyLimit, ProducerOverrides};
+use crate::apps::application::{ProducerOverrides, RetryRecordLimit};
 use crate::setup::decimal;
 
 /// The settings that a producer of copies can have for itself.
@@ -21,7 +21,7 @@ const OVERRIDABLE: [&str; 11] = [
     "retries",
 ];
 
-impl Written for CopyLimit {
+impl Written for RetryRecordLimit {
     const ALLOWED: &'static str = "a number of bytes, or same for the limit of the original topic";
 
     fn read(text: &str) -> Result<Self, String> {

@@ -16,7 +16,7 @@ const READ_AGAIN_US: Micros = 500_000;
 
 /// A record whose copy could not be written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct FailedCopy {
+pub struct FailedRetryWrite {
     /// The partition that it blocks, of the topic or of a retry topic.
     pub partition: PartitionId,
     /// Its offset in that partition.
@@ -29,8 +29,8 @@ pub struct FailedCopy {
 
 impl ConsumerApp {
     /// The records that block a partition of this consumer now. At most one for each partition.
-    pub fn failed_copies(&self) -> impl Iterator<Item = FailedCopy> {
-        self.state.failed_copies.iter().copied().filter(|copy| {
+    pub fn failed_retry_writes(&self) -> impl Iterator<Item = FailedRetryWrite> {
+        self.state.failed_retry_writes.iter().copied().filter(|copy| {
             let mut owned = self.consumer.owned();
             self.state.sending.has(copy.partition, copy.offset)
                 || owned.any(|owned| (owned.partition, owned.processed) == (copy.partition, copy.offset))
@@ -38,10 +38,10 @@ impl ConsumerApp {
     }
 
     /// Notes the failure, unless an earlier record blocks the partition.
-    pub(super) fn note_failed_copy(&mut self, copy: FailedCopy) {
-        let is_before = |other: FailedCopy| other.partition == copy.partition && other.offset < copy.offset;
-        if !self.failed_copies().any(is_before) {
-            let noted = &mut self.state.failed_copies;
+    pub(super) fn note_failed_retry_write(&mut self, copy: FailedRetryWrite) {
+        let is_before = |other: FailedRetryWrite| other.partition == copy.partition && other.offset < copy.offset;
+        if !self.failed_retry_writes().any(is_before) {
+            let noted = &mut self.state.failed_retry_writes;
             noted.retain(|other| other.partition != copy.partition);
             noted.push(copy);
         }
@@ -49,7 +49,7 @@ impl ConsumerApp {
 
     /// Seeks back to the record whose copy has failed. Records after it that are done already are processed again. A
     /// worker only tries its record again.
-    pub(super) fn stop_at(&mut self, copy: FailedCopy, record: Record, ctx: &mut AppCtx) {
+    pub(super) fn stop_at(&mut self, copy: FailedRetryWrite, record: Record, ctx: &mut AppCtx) {
         let until_us = ctx.now() + READ_AGAIN_US;
         if self.has_workers() {
             return self
