@@ -19,10 +19,10 @@ use crate::timeline::Timeline;
 use crate::views::{KeysView, Picture};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
+use partitura_format::clock_ms;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_words::clock_ms;
 use yew::prelude::*;
 
 #[partitura_component::component]

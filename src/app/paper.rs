@@ -6,7 +6,7 @@ use crate::components::theme::Theme;
 use crate::context::{Pace, use_run};
 use crate::lesson::{LessonText, Task};
 use gloo::events::EventListener;
-use partitura_words::clock_ms;
+use partitura_format::clock_ms;
 use std::pin::pin;
 use std::task;
 use yew::platform::spawn_local;

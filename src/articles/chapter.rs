@@ -5,9 +5,9 @@ use crate::handbook::chapter::ChapterText;
 use crate::handbook::files;
 use crate::site::frame::{SiteSection, frame};
 use futures::executor::block_on;
+use partitura_format::shortened;
 use partitura_library::handbook::HandbookAddress;
 use partitura_scene::lesson::live;
-use partitura_words::shortened;
 use std::rc::Rc;
 use yew::html;
 

@@ -9,9 +9,9 @@ use crate::context::library::{self, Loaded, use_loaded};
 use crate::context::{Kept, Pace, address, article, use_run};
 use crate::site::{FilesMissing, heading, problem, waiting};
 use partitura_exam::{Assignment, ClassPage, HandIn, Homework, Work, title_of};
+use partitura_format::counted;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::PathId;
-use partitura_words::counted;
 use yew::prelude::*;
 use yewdux::use_store_value;
 

@@ -9,7 +9,7 @@ use crate::site::{heading, problem};
 use crate::worker::{JobWorker, worker_count};
 use futures::future::try_join_all;
 use partitura_exam::{ClassPage, FORGERY, MarkSheet, Marking};
-use partitura_words::counted;
+use partitura_format::counted;
 use std::cell::RefCell;
 use web_sys::{File, HtmlTextAreaElement};
 use yew::platform::spawn_local;

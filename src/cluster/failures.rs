@@ -8,7 +8,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::form::note;
 use partitura_advisor::failure::{FAILURE_COLUMNS, FailureColumn, FailureRow};
 use partitura_advisor::question::Question;
-use partitura_words::grouped;
+use partitura_format::grouped;
 use yew::prelude::*;
 
 #[partitura_component::component]

@@ -6,7 +6,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use partitura_advisor::Report;
 use partitura_advisor::load::GroupLoad;
 use partitura_advisor::now::{BrokerReplicas, Finding, Health};
-use partitura_words::grouped;
+use partitura_format::grouped;
 use yew::prelude::*;
 
 /// If a broker has more copies than fit into its rows, a square stands for several. Of many brokers, each has one row.

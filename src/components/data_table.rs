@@ -1,6 +1,6 @@
 //! A table. It gives each heading the scope that screen readers need.
 
-use partitura_words::grouped;
+use partitura_format::grouped;
 use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
 /// A cell in the making. Attributes that are not set are left out.

@@ -2,7 +2,7 @@
 
 use yew::{Html, html};
 
-partitura_words::table! {
+partitura_format::table! {
     /// An icon, as lines and filled shapes. It always has a word, a title or a label beside it.
     pub enum Icon: (&'static str, &'static str) {
         Alert = ("M8 2.2 14.6 13.6H1.4ZM8 6.4V9.6M8 11.5V11.7", ""),

@@ -1,6 +1,6 @@
 //! A value with its name: `lag 412`, `20 waiting`.
 
-use partitura_words::grouped;
+use partitura_format::grouped;
 use yew::html::IntoPropValue;
 use yew::{AttrValue, Html, Properties, classes, html};
 

@@ -1,7 +1,7 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
+use partitura_format::clock_s;
 use partitura_scene::status_line::StatusLine;
-use partitura_words::clock_s;
 use yew::{Html, classes, html};
 
 /// With `has_time`, it says when its event happened.

@@ -10,7 +10,7 @@ use yewdux::{Store, use_store};
 
 const STORED_AS: &str = "partitura.theme";
 
-partitura_words::table! {
+partitura_format::table! {
     /// The choice of the person, with its name and its icon.
     #[derive(Default)]
     pub enum Theme: (&'static str, Icon) {

@@ -92,7 +92,7 @@ pub enum SitePage {
     Class(ClassPage),
 }
 
-partitura_words::table! {
+partitura_format::table! {
     /// A tab of the panel, with its title.
     #[derive(Default)]
     pub enum PanelTab: &'static str {
@@ -104,7 +104,7 @@ partitura_words::table! {
     }
 }
 
-partitura_words::table! {
+partitura_format::table! {
     /// What a narrow window shows of two runs, with its name.
     #[derive(Default)]
     pub enum Pane: &'static str {

@@ -5,10 +5,10 @@ use crate::browser::focus;
 use crate::components::icon::{Icon, sign};
 use crate::context::article;
 use gloo::utils::{document, window};
+use partitura_format::shortened;
 use partitura_lesson::question_of;
 use partitura_library::handbook::{Chapter, HandbookAddress, Moment, Section};
 use partitura_library::lesson_address;
-use partitura_words::shortened;
 use std::rc::Rc;
 use yew::prelude::*;
 

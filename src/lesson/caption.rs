@@ -5,12 +5,12 @@ use crate::components::icon::{Icon, sign};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::context::{Pace, use_run, use_unless_seeking};
+use partitura_format::time_exact;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use partitura_run::symptom::Symptoms;
 use partitura_scene::status_line::StatusLine;
-use partitura_words::time_exact;
 use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.

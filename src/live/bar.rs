@@ -4,9 +4,9 @@ use super::connection::ServerState;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
+use partitura_format::{counted, seconds_down};
 use partitura_run::intent::Intent;
 use partitura_run::live::Feed;
-use partitura_words::{counted, seconds_down};
 use yew::prelude::*;
 use yewdux::prelude::*;
 

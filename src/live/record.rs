@@ -4,7 +4,7 @@ use super::server::{self, Bytes, Record};
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, use_run};
 use partitura_engine::sim::RealRecordPlace;
-use partitura_words::counted;
+use partitura_format::counted;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

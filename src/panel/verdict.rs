@@ -7,8 +7,8 @@ use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::sim::ExternalTopicReport;
 use partitura_engine::trace::DeliveryOutcome;
+use partitura_format::counted;
 use partitura_scene::panel::verdict::{Verdict, VerdictLine, VerdictRecord};
-use partitura_words::counted;
 use yew::prelude::*;
 
 #[partitura_component::component]

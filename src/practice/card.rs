@@ -7,10 +7,10 @@ use super::progress::{ProgressHandle, ProgressMsg};
 use super::shortcut::ShortcutButton;
 use super::timer::Countdown;
 use crate::site::use_first_focus;
+use partitura_format::clock_s;
 use partitura_lesson::practice::{
     InterviewQuestion, OpenCard, PracticeAddress, PracticePage, PracticeSection, Proof, QuestionSubject,
 };
-use partitura_words::clock_s;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

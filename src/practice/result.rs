@@ -4,8 +4,8 @@ use super::home::{repeat_button, start_round};
 use super::list::question_list;
 use super::progress::{ProgressHandle, ProgressMsg};
 use crate::site::use_first_focus;
+use partitura_format::counted;
 use partitura_lesson::practice::{PracticePage, Round};
-use partitura_words::counted;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

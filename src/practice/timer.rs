@@ -4,7 +4,7 @@ use crate::browser::now_ms;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::utils::document;
-use partitura_words::clock_s;
+use partitura_format::clock_s;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! The results by their kind, the line above them, and what is shown if there are none.
 
 use super::index::Coverage;
+use partitura_format::{counted, shortened};
 use partitura_library::search::{Hit, HitKind, SearchResults};
-use partitura_words::{counted, shortened};
 use yew::prelude::*;
 
 /// Offered when nothing is found.

@@ -8,7 +8,7 @@ use gloo::utils::document;
 use partitura_lesson::practice::PracticeSection;
 use yew::prelude::*;
 
-partitura_words::table! {
+partitura_format::table! {
     /// A part of the site: its address, its name in the header, and the title of the window.
     pub enum SiteSection: [&'static str; 3] {
         Interview = ["#interview", "Study plan", "A study plan for a Kafka interview"],

@@ -7,13 +7,13 @@ use crate::components::metric::{Metric, MetricForm};
 use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{control, text};
+use partitura_format::clock_s;
 use partitura_lesson::{Ask, Text};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::symptom::Symptoms;
 use partitura_scene::slides::beat::Beat;
 use partitura_scene::status_line::StatusLine;
-use partitura_words::clock_s;
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.

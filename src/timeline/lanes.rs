@@ -2,11 +2,11 @@
 
 use crate::components::button::button;
 use partitura_engine::base::Micros;
+use partitura_format::clock_ms;
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
 use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::percent;
-use partitura_words::clock_ms;
 use yew::{Callback, Html, html};
 
 pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {

@@ -2,9 +2,9 @@
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
+use partitura_format::capitalised;
 use partitura_run::intent::{Intent, UndoDirection};
 use partitura_run::landmark::Landmark;
-use partitura_words::capitalised;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 

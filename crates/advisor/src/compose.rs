@@ -5,7 +5,7 @@ use crate::failure::zones;
 use crate::report::Report;
 use crate::state::TopicState;
 use partitura_engine::setup::Setting;
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 

@@ -1,6 +1,6 @@
 //! Partitions of several topics, as an answer names them.
 
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The indexes of some partitions, by topic.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -8,9 +8,9 @@ use crate::risk::{Case, Check, Moment, Risk, Rule, broker_settings};
 use crate::stage::{Cast, READY_MS, Stage, can_be_reached, leader_first, set_producer};
 use crate::state::{ClusterState, PartitionNow, TopicState};
 use crate::words::count;
+use partitura_format::joined;
 use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
-use partitura_words::joined;
 use tiny_sort::stable::sort_by_key;
 
 /// The number of pairs. Each has another seed, and its symptom comes at another moment.

@@ -4,7 +4,7 @@ use crate::cluster::Cluster;
 use crate::read::{Paste, Refusal, read};
 use crate::report::{Choices, Receipt, Report};
 use crate::words::{and_list, count};
-use partitura_words::for_count;
+use partitura_format::for_count;
 use std::sync::Arc;
 
 /// Commands whose output gives the most answers. They only read.

@@ -1,7 +1,7 @@
 //! Small parts of sentences.
 
 use crate::cluster::{Client, NodeNumber};
-use partitura_words::{counted, for_count, grouped, listed_up_to};
+use partitura_format::{counted, for_count, grouped, listed_up_to};
 use std::fmt::Display;
 
 /// `1 partition`, `2 partitions`

@@ -2,9 +2,9 @@
 
 use super::ChosenValues;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
+use partitura_format::time_exact;
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
-use partitura_words::time_exact;
 
 /// One decision.
 #[derive(Debug, Clone, PartialEq, Eq)]

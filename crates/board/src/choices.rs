@@ -4,9 +4,9 @@ use super::choice::{Chooser, option};
 use super::{Board, Choice, ChoiceOption, PartId, PartKind};
 use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
 use partitura_engine::setup::{Limits, Setting};
+use partitura_format::{grouped, time_exact};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
-use partitura_words::{grouped, time_exact};
 
 impl Choice {
     /// The choices of a part, or without one of the cluster, the most important first. A part that is not in the run

@@ -4,10 +4,10 @@ use super::settings::Changes;
 use super::{Board, Connection, PartId, PartKind};
 use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_engine::sim::Command;
+use partitura_format::capitalised;
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run};
-use partitura_words::capitalised;
 use std::rc::Rc;
 
 /// Longer names do not fit in the map.

@@ -4,7 +4,7 @@ use super::choice::Chooser;
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
-use partitura_words::{counted, grouped, time_exact};
+use partitura_format::{counted, grouped, time_exact};
 
 impl Chooser<'_> {
     /// The note on the present value of a setting; empty for most.

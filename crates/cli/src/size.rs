@@ -5,7 +5,7 @@ use clap::{Arg, ArgMatches, Command};
 use partitura_advisor::sizing::{
     BrokerBar, BrokerResource, ClusterSize, PlayableRun, SizingInput, SizingInputs, WhiteboardStep,
 };
-use partitura_words::{THIN, four_digits_rounded};
+use partitura_format::{THIN, four_digits_rounded};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write as _};
 

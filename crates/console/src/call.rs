@@ -14,7 +14,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::{AdminApi, IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The name of an admin client in the log.
 const ADMIN: &str = "AdminClient clientId=adminclient-1";

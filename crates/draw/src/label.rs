@@ -1,7 +1,7 @@
 //! Lines of text. Their widths are estimates, because the fonts of the browser are not known.
 
 use crate::{Ink, Point, Rect};
-use partitura_words::shortened_among;
+use partitura_format::shortened_among;
 
 /// Which end of a text stands at its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
 
 use crate::{Ink, Outline, Paint, Shape, Theme, px, words_at};
-use partitura_words::joined;
+use partitura_format::joined;
 use std::fmt::Write;
 
 /// A picture as a list of shapes, from the back to the front.

@@ -1,8 +1,8 @@
 //! An assignment: some built-in lessons and challenges, in an order.
 
+use partitura_format::shortened;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{ListedLesson, Scenario};
-use partitura_words::shortened;
 use std::fmt;
 
 /// The ids of its parts, each once. As text they have commas between them.

@@ -2,10 +2,10 @@
 
 use crate::{DesignMarks, Marking, is_challenge};
 use partitura_design::judge::DemandState;
+use partitura_format::{listed, listed_up_to};
 use partitura_lesson::challenge::Challenge;
 use partitura_lesson::{Scenario, Solution};
 use partitura_run::guess::{Given, Guess};
-use partitura_words::{listed, listed_up_to};
 use std::rc::Rc;
 
 /// One cell.

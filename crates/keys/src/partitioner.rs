@@ -3,7 +3,7 @@
 use crate::keys::Keys;
 use crate::placed::{Placed, PlacedBy};
 use partitura_engine::client::producer::key_hash::ClientHash;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// The partitioner for the what-if metrics of a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]

@@ -3,7 +3,7 @@
 use crate::import::MAX_DISTINCT_KEYS;
 use crate::keys::{KeyAt, Keys, Weight};
 use crate::shares::{PartitionShare, Shares};
-use partitura_words::{counted, percent_exact};
+use partitura_format::{counted, percent_exact};
 use std::collections::BTreeSet;
 
 /// The number of partitions kept per key. Two of them show that the key has moved. A third shows that two client rules

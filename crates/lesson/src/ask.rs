@@ -8,7 +8,7 @@ use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
 use partitura_engine::sim::World;
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 
 /// A question with its possible answers.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use crate::file::error::FieldResult;
 use crate::file::reader::Value;
 use crate::{Scenario, Target, ViewId};
 use partitura_engine::setup::{decimal, did_you_mean};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {

@@ -1,6 +1,6 @@
 //! The views of the page.
 
-partitura_words::table! {
+partitura_format::table! {
     /// A view, with its names in links and in the header.
     #[derive(Default)]
     pub enum ViewId: [&'static str; 2] {

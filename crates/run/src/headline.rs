@@ -6,8 +6,8 @@ use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
+use partitura_format::{capitalised, counted, shortened};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, ShownEvent};
-use partitura_words::{capitalised, counted, shortened};
 
 /// The colour of a headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

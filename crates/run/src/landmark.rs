@@ -3,7 +3,7 @@
 use partitura_engine::base::{KeyId, Micros, TopicId};
 use partitura_engine::trace::{Fact, GroupStateName};
 
-partitura_words::table! {
+partitura_format::table! {
     /// A kind of event, with its name.
     pub enum Landmark: &'static str {
         /// A partition gets another leader.

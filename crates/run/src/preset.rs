@@ -35,7 +35,7 @@ const RETRIES: [(&Setting, &str); 4] = [
     (Setting::POISON, "key:x"),
 ];
 
-partitura_words::table! {
+partitura_format::table! {
     /// Something to try, with the text of its button and a sentence about what it sets up.
     pub enum Preset: [&'static str; 2] {
         /// A pile grows in one partition.

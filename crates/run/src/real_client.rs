@@ -1,7 +1,7 @@
 //! What the brokers know of one real client, in words.
 
 use partitura_engine::sim::ExternalClientReport;
-use partitura_words::{counted, seconds_rounded};
+use partitura_format::{counted, seconds_rounded};
 
 /// A shorter wait for an acknowledgement is the usual work of a healthy cluster.
 const NOTABLE_MS: u64 = 200;

@@ -1,7 +1,7 @@
 //! The values of measures, each in the words of its unit.
 
 use partitura_engine::observe::Unit;
-use partitura_words::{bytes_down, grouped, percent_rounded, ratio_rounded, seconds_rounded, time_down};
+use partitura_format::{bytes_down, grouped, percent_rounded, ratio_rounded, seconds_rounded, time_down};
 
 /// A [reading](partitura_engine::observe::Readings::get) in few metrics, with its unit: `2.85 s`, `12.5 kB`, `2.41×`.
 #[must_use]

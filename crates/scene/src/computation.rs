@@ -7,7 +7,7 @@ use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::observe::{ClusterView, LastSentView};
 use partitura_engine::sim::Focus;
-use partitura_words::{grouped, shortened, signed};
+use partitura_format::{grouped, shortened, signed};
 
 /// Longer keys are shortened, in characters.
 const MAX_LETTERS: usize = 24;

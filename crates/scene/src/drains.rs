@@ -1,7 +1,7 @@
 //! When a lag is gone, in words of several lengths.
 
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_words::{grouped, time_up};
+use partitura_format::{grouped, time_up};
 
 /// For a narrow place: `3 s`, `4 min`, `↑`; nothing without a lag.
 pub fn short(when: Drains) -> Option<String> {

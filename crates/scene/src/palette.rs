@@ -2,10 +2,10 @@
 
 use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
+use partitura_format::capitalised;
 use partitura_run::projections::keyless::KeylessRecords;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
-use partitura_words::capitalised;
 use std::collections::BTreeSet;
 
 /// The subject of the records that a real client sends without a key.

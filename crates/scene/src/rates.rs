@@ -1,7 +1,7 @@
 //! Rates of records, for the widths of bands and for their labels.
 
 use partitura_engine::sim::{Command, Focus};
-use partitura_words::two_digits_rounded;
+use partitura_format::two_digits_rounded;
 
 /// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
 pub(crate) fn usual_rate(world: Focus) -> f64 {

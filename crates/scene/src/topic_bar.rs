@@ -3,8 +3,8 @@
 use crate::shown::ShownRun;
 use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::Scope;
+use partitura_format::{counted, shortened, shortened_among};
 use partitura_run::Run;
-use partitura_words::{counted, shortened, shortened_among};
 use tiny_sort::stable::sort_by_key;
 
 /// The most buttons. With more topics, one place goes to the list of the others.

@@ -4,7 +4,7 @@ use super::form::cite;
 use crate::components::button::choice;
 use crate::components::form::note;
 use partitura_advisor::sizing::{BrokerBar, ClusterSize, SizeMetric, SizingFormula, SizingSource, WhiteboardStep};
-use partitura_words::counted;
+use partitura_format::counted;
 use yew::prelude::*;
 
 /// With more brokers, the cells of a bar would be narrower than their gaps on a phone.

@@ -4,9 +4,9 @@ use super::fields::Fields;
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, note};
 use partitura_engine::base::Micros;
+use partitura_format::time_exact;
 use partitura_lesson::{Draft, FieldPath, ScriptEntry};
 use partitura_run::link::Task;
-use partitura_words::time_exact;
 use yew::prelude::*;
 
 const SPEEDS: [&str; 11] = [

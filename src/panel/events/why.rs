@@ -2,9 +2,9 @@
 
 use crate::browser::{bring_into_view, focus_in_place};
 use partitura_engine::base::Micros;
+use partitura_format::{clock_ms, clock_us, counted};
 use partitura_run::why::{Cause, ChainEnd, ChainLink, PermissionStatus};
 use partitura_scene::panel::events::Explanation;
-use partitura_words::{clock_ms, clock_us, counted};
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, KeyboardEvent, Properties, html, use_effect_with, use_node_ref};

@@ -11,6 +11,7 @@ use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
+use partitura_format::{clock_ms, counted, grouped};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::intent::Intent;
 use partitura_run::symptom::{Bottleneck, BottleneckCause};
@@ -18,7 +19,6 @@ use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultLine, ResultMetrics, Trial,
 };
-use partitura_words::{clock_ms, counted, grouped};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
 use yew::{Callback, Html, Properties, TargetCast, classes, html, use_state};

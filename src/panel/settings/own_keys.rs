@@ -2,7 +2,7 @@
 
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
-use partitura_words::counted;
+use partitura_format::counted;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
 

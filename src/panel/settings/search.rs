@@ -1,7 +1,7 @@
 //! The search of *Settings*: its field, and the settings that it finds.
 
 use partitura_engine::setup::Setting;
-use partitura_words::counted;
+use partitura_format::counted;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::sim::Command;
-use partitura_words::{grouped, signed};
+use partitura_format::{grouped, signed};
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
 

@@ -8,9 +8,9 @@ use crate::context::{RunContext, article};
 use crate::practice::parts::prose;
 use crate::site::{heading, print_button};
 use partitura_exam::{MockInterview, MockReport, MockRuns, RUBRIC, ReportLine, pack, title_of};
+use partitura_format::counted;
 use partitura_lesson::practice::PracticePage;
 use partitura_library::lesson_address;
-use partitura_words::counted;
 use yew::prelude::*;
 
 pub(super) fn view(

@@ -5,8 +5,8 @@ use crate::components::button::button;
 use crate::context::RunContext;
 use crate::site::heading;
 use partitura_exam::{Clarification, MockInterview, MockStage, brief, title_of};
+use partitura_format::counted;
 use partitura_lesson::challenge::Challenge;
-use partitura_words::counted;
 use yew::prelude::*;
 
 pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &Challenge) -> Html {

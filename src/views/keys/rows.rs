@@ -9,12 +9,12 @@ use crate::components::metric::Metric;
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
+use partitura_format::{counted, grouped};
 use partitura_run::symptom::Heat;
 use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::metrics::{LoadMetrics, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
-use partitura_words::{counted, grouped};
 use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 

@@ -3,9 +3,9 @@
 use super::band::{band, cell, hands, more_partitions, times, without};
 use crate::views::mark_area::mark_area;
 use partitura_engine::setup::Setting;
+use partitura_format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
-use partitura_words::grouped;
 use yew::{Callback, Html, html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";

@@ -6,10 +6,10 @@ use crate::components::metric::Metric;
 use crate::components::symptom_badge::symptom_badge;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
+use partitura_format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::scene::QueueScene;
 use partitura_scene::views::queue::topic::{PartitionRow, Reach, TopicBand};
-use partitura_words::grouped;
 use yew::{Callback, Html, html};
 
 /// Number of cells per partition in a narrow window. The style sheet has the same number.

@@ -3,9 +3,9 @@
 use super::band::{band, cell, hands, lane, times, without};
 use crate::components::metric::Metric;
 use partitura_engine::setup::Setting;
+use partitura_format::{grouped, seconds_down};
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
-use partitura_words::{grouped, seconds_down};
 use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {

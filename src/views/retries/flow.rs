@@ -6,9 +6,9 @@ use crate::components::icon::{Icon, sign};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::record_chip::RecordChip;
 use crate::components::symptom_badge::symptom_badge;
+use partitura_format::grouped;
 use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
 use partitura_scene::views::retries::scene::RetriesScene;
-use partitura_words::grouped;
 use yew::{Callback, Html, html};
 
 /// From left to right, or below each other in a narrow window.

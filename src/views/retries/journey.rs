@@ -7,11 +7,11 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::Icon;
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
+use partitura_format::clock_ms;
 use partitura_run::RecordName;
 use partitura_run::intent::Intent;
 use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordPlace};
 use partitura_scene::views::retries::scene::RetriesScene;
-use partitura_words::clock_ms;
 use yew::{Callback, Html, html};
 
 pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {

@@ -7,13 +7,13 @@ use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::metric::{Metric, MetricForm};
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
+use partitura_format::{clock_ms, counted, grouped};
 use partitura_run::intent::Intent;
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::views::retries::cost::Cost;
 use partitura_scene::views::retries::scene::RetriesScene;
 use partitura_scene::views::retries::standing::{LetterRow, SkippedRow, StandRow};
-use partitura_words::{clock_ms, counted, grouped};
 use yew::{Callback, Html, html};
 
 /// A record at the start of a row, which can be followed.

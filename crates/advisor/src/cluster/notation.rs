@@ -1,7 +1,7 @@
 //! How a file writes its settings, so that a cure can be given in the same way.
 
 use partitura_engine::setup::Setting;
-use partitura_words::capitalised;
+use partitura_format::capitalised;
 
 /// The way of one file, or of one part of it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, TopicState};
 use crate::words::{self, count};
 use partitura_engine::setup::Setting;
-use partitura_words::for_count;
+use partitura_format::for_count;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::mem::discriminant;

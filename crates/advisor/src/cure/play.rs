@@ -2,8 +2,8 @@
 
 use super::{Cure, Step};
 use crate::stage::{READY_MS, Stage, place};
+use partitura_format::joined;
 use partitura_run::trial::Script;
-use partitura_words::joined;
 
 /// The time for one command. The logs of a run are short, so a new copy is soon in sync.
 const STEP_MS: u64 = 1_500;

@@ -3,8 +3,8 @@
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, Pace, Rates};
 use crate::words::{per_second, rounded};
+use partitura_format::{capitalised, for_count, percent_rounded};
 use partitura_run::symptom::Heat;
-use partitura_words::{capitalised, for_count, percent_rounded};
 use std::collections::BTreeMap;
 
 /// Fewer records say little about the shares of a topic.

@@ -4,8 +4,8 @@ use super::{Cause, Diagnosis, Health};
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, TopicOrigin, TopicState};
 use crate::words::count;
+use partitura_format::for_count;
 use partitura_run::symptom::Heat;
-use partitura_words::for_count;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Fewer partitions can meet on one broker by chance.

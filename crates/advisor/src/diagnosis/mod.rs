@@ -12,7 +12,7 @@ pub(crate) use leaders::{most_led, topics_with_leaders};
 use crate::load::GroupLoad;
 use crate::state::ClusterState;
 use crate::words::{and_list, count};
-use partitura_words::for_count;
+use partitura_format::for_count;
 use serde::Serialize;
 
 /// In one reading, a smaller lag can be the records since the last commit.
@@ -140,7 +140,7 @@ impl Diagnosis {
             Cause::UnevenLeaders => "Leaders on one broker",
         };
         let names = self.group.iter().chain([&self.topic]).filter(|name| !name.is_empty());
-        let names = partitura_words::joined(names, ", ");
+        let names = partitura_format::joined(names, ", ");
         format!("{name}{}{names}", if names.is_empty() { "" } else { ": " })
     }
 

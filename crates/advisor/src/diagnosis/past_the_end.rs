@@ -2,7 +2,7 @@
 
 use super::{Cause, Diagnosis, Health, partitions};
 use crate::load::GroupLoad;
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
     let (indexes, distances): (Vec<u32>, Vec<u64>) = load.past_the_end().unzip();

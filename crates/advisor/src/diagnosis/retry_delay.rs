@@ -2,7 +2,7 @@
 
 use super::{Cause, Diagnosis, Health};
 use crate::load::GroupLoad;
-use partitura_words::time_exact;
+use partitura_format::time_exact;
 
 /// A smaller number without a unit is the index of a retry topic, and not its delay in milliseconds.
 const MIN_DELAY_MS: u64 = 100;

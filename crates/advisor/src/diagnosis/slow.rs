@@ -3,7 +3,7 @@
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, MemberRates, Pace, Rates};
 use crate::words::{count, per_second};
-use partitura_words::{grouped, time_up};
+use partitura_format::{grouped, time_up};
 
 /// In one reading, a lag is large from this many records in a partition, if that is a thousandth of all its records.
 const LARGE_LAG: u64 = 10_000;

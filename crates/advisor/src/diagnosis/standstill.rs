@@ -4,7 +4,7 @@ use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::cluster::GroupState;
 use crate::load::{GroupLoad, Rates, STUCK_LAG};
 use crate::words::{per_second, rounded};
-use partitura_words::{capitalised, for_count};
+use partitura_format::{capitalised, for_count};
 
 const WHY_STUCK: &str = "The paste does not show why: a record that fails again and again, a consumer that hangs, an \
                          open transaction, or commits that are rare. Look at the log of the consumer.";

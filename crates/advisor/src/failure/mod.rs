@@ -11,7 +11,7 @@ use crate::cluster::NodeNumber;
 use crate::partition_list::PartitionList;
 use crate::state::ClusterState;
 use crate::words::{self, and_list};
-use partitura_words::capitalised;
+use partitura_format::capitalised;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 

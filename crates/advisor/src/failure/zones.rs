@@ -2,7 +2,7 @@
 
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, TopicOrigin};
-use partitura_words::joined;
+use partitura_format::joined;
 use std::collections::BTreeMap;
 
 /// With more brokers, no zones are guessed.

@@ -10,7 +10,7 @@ use crate::risk::Risk;
 use crate::state::{TopicOrigin, TopicState};
 use crate::words;
 use partitura_engine::setup::Setting;
-use partitura_words::{for_count, joined, listed};
+use partitura_format::{for_count, joined, listed};
 use std::collections::BTreeSet;
 
 /// How the commands name the cluster.

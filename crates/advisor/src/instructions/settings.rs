@@ -11,7 +11,7 @@ use crate::risk::broker_settings;
 use crate::state::{TopicOrigin, TopicState};
 use crate::words;
 use partitura_engine::setup::Setting;
-use partitura_words::{for_count, joined};
+use partitura_format::{for_count, joined};
 use std::collections::BTreeSet;
 
 const MINIMUM: &str = Setting::MIN_INSYNC_REPLICAS.name;

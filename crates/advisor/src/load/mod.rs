@@ -6,7 +6,7 @@ pub use rates::{MemberRates, Pace, Rates};
 
 use crate::cluster::{Cluster, Group, GroupState, OffsetTable, PartitionOffsets};
 use crate::words::{and_list, per_second};
-use partitura_words::grouped;
+use partitura_format::grouped;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The seconds between two readings, unless a text or the person says otherwise. The offered commands wait this long.

@@ -6,7 +6,7 @@ use crate::cluster::Cluster;
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{and_list, copies, count};
 use partitura_engine::setup::Setting;
-use partitura_words::for_count;
+use partitura_format::for_count;
 
 /// A topic that the brokers create for themselves.
 struct InternalTopic {

@@ -13,7 +13,7 @@ use crate::load::GroupLoad;
 use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, PartitionShape, TopicOrigin, TopicState};
 use crate::words::{self, count};
-use partitura_words::{capitalised, for_count};
+use partitura_format::{capitalised, for_count};
 use tiny_sort::stable::sort_by_key;
 
 /// The present state of a cluster.

@@ -7,8 +7,8 @@ use crate::stage::READY_MS;
 use crate::words::{and_list, count, rounded};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
+use partitura_format::{for_count, seconds_down};
 use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, Writes};
-use partitura_words::{for_count, seconds_down};
 
 /// The ends of both runs.
 struct Ends<'e> {

@@ -3,7 +3,7 @@
 use crate::cluster::KeySummary;
 use crate::load::Rates;
 use crate::words::count;
-use partitura_words::{grouped, percent_exact};
+use partitura_format::{grouped, percent_exact};
 
 impl KeySummary {
     /// Whether `to` partitions are better than `from`. No key is named, because a key can be a secret.

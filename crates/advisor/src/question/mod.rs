@@ -12,9 +12,9 @@ use crate::risk::SLOW_MS;
 use crate::stage::{Cast, READY_MS, Stage, Traffic, keys_for, millionths, set_all, set_producer};
 use crate::state::{PartitionNow, TopicState};
 use partitura_engine::setup::{Limits, Setting};
+use partitura_format::joined;
 use partitura_run::link::Task;
 use partitura_run::trial::{Script, Trial};
-use partitura_words::joined;
 use std::cmp::Reverse;
 
 /// The change comes at this millisecond.

@@ -3,7 +3,7 @@
 use super::values::Values;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// An application with results commits by itself, because they must be stored before its offsets.
 pub(super) fn commits_automatically(group: &GroupSetup) -> bool {

@@ -7,7 +7,7 @@ use crate::cluster::{Notation, Syntax};
 use crate::compose::IMAGE;
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::{Setting, Setup};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The ports in the containers: for other containers, and for the quorum.
 const INTERNAL_PORT: u16 = 19092;

@@ -8,7 +8,7 @@ use crate::cluster::Notation;
 use partitura_engine::apps::application::{FailurePolicy, Guarantee};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::setup::{Setting, Setup};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The settings of a consumer that Kafka Streams passes on. The simulator has Kafka's default for each.
 const OF_FETCHING: &[&Setting] = &[

@@ -15,7 +15,7 @@ mod values;
 pub(crate) use producer::has_producers;
 
 use partitura_engine::setup::Setup;
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The port on the host of the first broker. The others have the next ones.
 const FIRST_PORT: u16 = 9092;

@@ -7,7 +7,7 @@ use crate::instructions::SERVER;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
 use partitura_engine::setup::{Setting, Setup};
-use partitura_words::joined;
+use partitura_format::joined;
 use shell_words::quote;
 
 pub(super) const NAME: &str = "create-topics.sh";

@@ -9,10 +9,10 @@ use crate::stage::{READY_MS, Traffic, keys_for, millionths, playable_name, start
 use crate::words::per_second;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Limits, Setting};
+use partitura_format::{joined, percent_rounded};
 use partitura_lesson::ViewId;
 use partitura_run::symptom::capacity_factor;
 use partitura_run::trial::Script;
-use partitura_words::{joined, percent_rounded};
 use std::cmp::Reverse;
 
 /// The partitions of a run, unless one member has more. A cure needs room for more.

@@ -7,8 +7,8 @@ use crate::instructions::SERVER;
 use crate::report::Report;
 use crate::stage::{Cast, READY_MS, Stage};
 use crate::state::{PartitionNow, TopicState};
+use partitura_format::joined;
 use partitura_run::trial::Reading;
-use partitura_words::joined;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Each needs up to three actions, and a run has room for 500.

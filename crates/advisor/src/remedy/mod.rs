@@ -177,7 +177,7 @@ impl Remedies {
         let mut summary = Vec::new();
         for ((case, script), outcomes) in self.cases.iter().zip(outcomes.chunks(1 + cures.len())) {
             let in_case = |text: &str| match *case {
-                "" => partitura_words::capitalised(text),
+                "" => partitura_format::capitalised(text),
                 _ => format!("{case}, {text}"),
             };
             let (as_it_is, mut helping) = (ends(outcomes.first())?, Vec::new());
@@ -292,7 +292,7 @@ impl PlayedCure {
 
     /// The name, with a capital.
     pub fn title(&self) -> String {
-        partitura_words::capitalised(&self.label)
+        partitura_format::capitalised(&self.label)
     }
 }
 

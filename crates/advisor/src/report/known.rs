@@ -4,7 +4,7 @@ use super::Report;
 use crate::cluster::{ClientLibrary, Settings, ValueOrigin};
 use crate::state::{TopicOrigin, TopicState};
 use crate::words::{self, and_list, count};
-use partitura_words::{capitalised, joined};
+use partitura_format::{capitalised, joined};
 
 /// The settings of the brokers, or of one client.
 #[derive(Debug, Clone, PartialEq, Eq)]

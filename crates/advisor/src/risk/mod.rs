@@ -18,7 +18,7 @@ use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
 use broker_rules::OFFSETS_REPLICATION_FACTOR;
 use partitura_engine::setup::Setting;
-use partitura_words::capitalised;
+use partitura_format::capitalised;
 use tiny_sort::stable::sort_by_key;
 
 impl Rule {

@@ -7,7 +7,7 @@ use crate::cure::Change;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
-use partitura_words::joined;
+use partitura_format::joined;
 
 const DELIVERY: &Setting = Setting::DELIVERY_TIMEOUT_MS;
 const IN_FLIGHT: &Setting = Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;

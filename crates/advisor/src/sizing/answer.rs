@@ -4,7 +4,7 @@ use super::load::PartitionNeed;
 use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_words::{bytes_rounded, capitalised, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
+use partitura_format::{bytes_rounded, capitalised, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
 
 /// A main result.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::load::{DAY_S, MIN_ROOM, PartitionNeed};
 use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_words::{bytes_rounded, dollars_rounded, four_digits_rounded, grouped};
+use partitura_format::{bytes_rounded, dollars_rounded, four_digits_rounded, grouped};
 use serde::Serialize;
 
 /// One step of the calculation.

@@ -2,8 +2,8 @@
 
 use super::inputs::{SizingInput, SizingInputs};
 use super::load::DAY_S;
+use partitura_format::round_to_digits;
 use partitura_run::Run;
-use partitura_words::round_to_digits;
 
 impl SizingInputs {
     /// The load of the topic and the group that are shown, with the default assumptions. The sentences say where a

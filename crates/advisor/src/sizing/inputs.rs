@@ -2,7 +2,7 @@
 
 use super::source::SizingSource;
 use partitura_engine::base::Limits;
-use partitura_words::four_digits_rounded;
+use partitura_format::four_digits_rounded;
 use serde::Serialize;
 
 /// A group of inputs.

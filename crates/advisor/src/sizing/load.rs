@@ -2,7 +2,7 @@
 
 use super::inputs::SizingInputs;
 use super::numbers::{speed, whole};
-use partitura_words::four_digits_rounded;
+use partitura_format::four_digits_rounded;
 
 /// The least room above the average. At 100 % use, a consumer or a broker never catches up after a pause. A guess.
 pub(super) const MIN_ROOM: f64 = 1.25;

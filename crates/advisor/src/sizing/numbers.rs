@@ -1,6 +1,6 @@
 //! Whole numbers and speeds of the calculator.
 
-use partitura_words::{bytes_rounded, round_to_digits};
+use partitura_format::{bytes_rounded, round_to_digits};
 
 /// Rounds up to a whole number of at least 1.
 pub(super) fn whole(value: f64) -> f64 {

@@ -5,9 +5,9 @@ use super::numbers::whole;
 use super::size::ClusterSize;
 use partitura_engine::base::Limits;
 use partitura_engine::setup::Setting;
+use partitura_format::{bytes_rounded, counted, four_digits_rounded, grouped};
 use partitura_run::link::Task;
 use partitura_run::trial::Script;
-use partitura_words::{bytes_rounded, counted, four_digits_rounded, grouped};
 
 /// Records per second that keep a run light for a browser.
 const LIGHT_RATE: f64 = 20_000.0;

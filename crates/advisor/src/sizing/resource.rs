@@ -3,7 +3,7 @@
 use super::inputs::SizingInputs;
 use super::load::ClusterLoad;
 use super::numbers::speed;
-use partitura_words::{bytes_rounded, four_digits_rounded};
+use partitura_format::{bytes_rounded, four_digits_rounded};
 
 /// A read costs a quarter of the CPU of a write, says [Google](super::SizingSource::GOOGLE).
 pub(super) const READS_PER_WRITE: f64 = 4.0;

@@ -4,7 +4,7 @@ use super::inputs::SizingInputs;
 use super::load::{ClusterLoad, PartitionNeed};
 use super::numbers::whole;
 use super::resource::BrokerResource;
-use partitura_words::round_to_digits;
+use partitura_format::round_to_digits;
 
 /// The result of the calculator.
 #[derive(Debug, Clone, Copy, PartialEq)]

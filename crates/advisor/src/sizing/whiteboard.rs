@@ -5,7 +5,7 @@ use super::load::{ClusterLoad, DAY_S, PartitionNeed};
 use super::numbers::{speed, whole};
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_words::{bytes_rounded, counted, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
+use partitura_format::{bytes_rounded, counted, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
 use serde::Serialize;
 
 const ROUGH_DAY_S: f64 = 100_000.0;

@@ -11,9 +11,9 @@ pub(crate) use traffic::{Traffic, keys_for, millionths};
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, Quorum, TopicState};
 use partitura_engine::setup::{Limits, Setting};
+use partitura_format::joined;
 use partitura_run::Plan;
 use partitura_run::trial::Script;
-use partitura_words::joined;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 

@@ -4,8 +4,8 @@ use super::{CLIENTS_MS, READY_MS};
 use crate::load::{GroupLoad, Rates};
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::{Limits, Setting};
+use partitura_format::joined;
 use partitura_run::trial::Script;
-use partitura_words::joined;
 
 /// The most records per second of a run. A browser plays a minute of this in about a second.
 const MAX_RATE: f64 = 300.0;

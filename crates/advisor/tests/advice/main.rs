@@ -16,8 +16,8 @@ use partitura_advisor::proof::Verdict;
 use partitura_advisor::question::{Answer, Experiment, Question};
 use partitura_advisor::risk::Risk;
 use partitura_advisor::{Report, Session};
+use partitura_format::THIN;
 use partitura_run::trial::Trial;
-use partitura_words::THIN;
 
 /// A file in `tests/`.
 fn file(path: &str) -> String {

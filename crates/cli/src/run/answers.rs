@@ -9,7 +9,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::trace::DeliveryOutcome;
-use partitura_words::time_exact;
+use partitura_format::time_exact;
 
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;

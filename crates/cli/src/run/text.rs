@@ -5,7 +5,7 @@ use super::summary::{Summary, Topic};
 use crate::table;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::decimal::format_seconds;
-use partitura_words::{percent_exact, time_exact};
+use partitura_format::{percent_exact, time_exact};
 
 /// Writes the whole summary, with colours.
 pub(super) fn of(summary: &Summary) -> String {

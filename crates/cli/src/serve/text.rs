@@ -2,9 +2,9 @@
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
 use partitura_engine::trace::{DeliveryOutcome, Repeat};
+use partitura_format::counted;
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
-use partitura_words::counted;
 use std::fmt::Display;
 
 /// The most records that are named in a line of their own.

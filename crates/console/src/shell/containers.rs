@@ -5,7 +5,7 @@ use super::launch::{Launch, bare, is_among, is_command};
 use crate::broker_names::BrokerNames;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::sim::World;
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) const RUNS_ALREADY: &str = "The cluster runs already, so there is nothing to install or start. \
     Continue with the first command of Kafka, such as kafka-topics.";

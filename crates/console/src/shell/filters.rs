@@ -2,7 +2,7 @@
 
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop};
-use partitura_words::joined;
+use partitura_format::joined;
 use regex_lite::Regex;
 
 /// The text of these files, or else standard input.

@@ -1,7 +1,7 @@
 //! What a shell inside the shell runs: the text after `bash -c`, the rounds of a loop, the commands of `xargs`.
 
 use partitura_engine::base::Micros;
-use partitura_words::joined;
+use partitura_format::joined;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

@@ -9,7 +9,7 @@ use crate::shell::{
 };
 use partitura_engine::base::{BrokerId, Micros, Random};
 use partitura_engine::sim::World;
-use partitura_words::joined;
+use partitura_format::joined;
 use std::collections::VecDeque;
 
 /// The most scripts inside each other.

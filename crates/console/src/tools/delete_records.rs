@@ -7,7 +7,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 use serde_json::Value;
 
 pub(super) static TOOL: Tool = Tool {

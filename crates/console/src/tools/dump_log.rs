@@ -8,7 +8,7 @@ use crate::options::not_a_number;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::log::{Log, LogEntry, Timestamp};
 use partitura_engine::server::broker::log_dir;
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-dump-log",

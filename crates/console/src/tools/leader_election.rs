@@ -8,7 +8,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, PartitionState};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-leader-election",

@@ -8,7 +8,7 @@ use crate::thrown::{Outcome, Stop};
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::broker::log_dir;
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-log-dirs",

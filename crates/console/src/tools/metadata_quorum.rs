@@ -9,7 +9,7 @@ use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::observe::QuorumReplica;
 use partitura_engine::wire::{AdminApi, Feature};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-metadata-quorum",

@@ -12,7 +12,7 @@ use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) static TOOL: Tool = Tool {

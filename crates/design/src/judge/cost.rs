@@ -3,7 +3,7 @@
 use super::Design;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::System;
-use partitura_words::{counted, grouped};
+use partitura_format::{counted, grouped};
 
 /// The parts that have a price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

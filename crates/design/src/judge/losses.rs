@@ -12,8 +12,8 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
+use partitura_format::{counted, time_exact};
 use partitura_lesson::challenge::DatabaseNeed;
-use partitura_words::{counted, time_exact};
 
 /// `None` if the records only wait.
 pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {

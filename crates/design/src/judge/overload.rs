@@ -8,9 +8,9 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, KeyId, Micros};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
+use partitura_format::{counted, grouped, listed, time_exact};
 use partitura_lesson::challenge::ChallengeDatabase;
 use partitura_run::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
-use partitura_words::{counted, grouped, listed, time_exact};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What the load of a broker calls the records of Kafka's own topics.

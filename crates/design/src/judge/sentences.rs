@@ -10,8 +10,8 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{GroupSetup, Setting};
 use partitura_engine::wire::Acks;
+use partitura_format::{counted, grouped, joined, listed, time_exact};
 use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed, FaultAction};
-use partitura_words::{counted, grouped, joined, listed, time_exact};
 
 const SLOW_WRITE_US: Micros = 100_000;
 

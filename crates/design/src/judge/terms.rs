@@ -1,8 +1,8 @@
 //! The terms of a challenge in words, before anything is played.
 
 use super::dollars;
+use partitura_format::{capitalised, grouped, time_exact};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
-use partitura_words::{capitalised, grouped, time_exact};
 
 /// What a demand is tested in, and its limits: `One ad goes viral: none missing, at most 3 s late.`
 #[must_use]

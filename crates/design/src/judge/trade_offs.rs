@@ -8,7 +8,7 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Random;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::wire::Acks;
-use partitura_words::{counted, time_exact};
+use partitura_format::{counted, time_exact};
 
 /// A question before its choices are shuffled.
 struct TradeOff {

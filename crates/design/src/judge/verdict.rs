@@ -3,9 +3,9 @@
 use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
 use partitura_engine::trace::{DeliveryOutcome, OutcomeCounts};
+use partitura_format::{counted, grouped, listed, time_down, time_exact};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw, FlawLimits};
 use partitura_lesson::{Glossary, Span, Text};
-use partitura_words::{counted, grouped, listed, time_down, time_exact};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 

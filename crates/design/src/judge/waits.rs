@@ -10,7 +10,7 @@ use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
-use partitura_words::{counted, time_exact};
+use partitura_format::{counted, time_exact};
 
 /// A wait that the design has chosen: about how long it is, and it in words.
 type Hold = (Micros, Cause);

@@ -7,8 +7,8 @@ use super::{Design, Examiner, Finding, FlawReport, FollowUp, Hint, Replay, TestR
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::trace::DeliveryOutcome;
 use partitura_engine::wire::Acks;
+use partitura_format::{counted, listed, time_exact};
 use partitura_lesson::challenge::{FaultScenario, Flaw};
-use partitura_words::{counted, listed, time_exact};
 
 const CHOICES: usize = 4;
 

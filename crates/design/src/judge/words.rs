@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
 use partitura_engine::base::Micros;
-use partitura_words::{listed, time_exact};
+use partitura_format::{listed, time_exact};
 
 /// The waits between the attempts at one record.
 pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {

@@ -2,7 +2,7 @@
 
 use super::{Consumer, Mood, Workers, card, empty_card};
 use crate::{Ink, Point, Rect, Shape, words_at};
-use partitura_words::percent_rounded;
+use partitura_format::percent_rounded;
 
 /// The places on a card that fills the rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]

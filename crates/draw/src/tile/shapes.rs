@@ -2,7 +2,7 @@
 
 use super::{RecordLook, Tile, outline, pegged};
 use crate::{Ink, Paint, PathData, Point, Rect, Shape, words_at};
-use partitura_words::ordinal;
+use partitura_format::ordinal;
 use std::collections::BTreeMap;
 
 /// The opacity of a record that is not of the story.

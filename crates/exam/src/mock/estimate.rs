@@ -2,8 +2,8 @@
 
 use crate::{MockInterview, plan_of};
 use partitura_design::judge::Design;
+use partitura_format::{four_digits_rounded, grouped, time_exact};
 use partitura_lesson::challenge::{Challenge, ChallengeDatabase, DatabaseNeed};
-use partitura_words::{four_digits_rounded, grouped, time_exact};
 use std::ops::RangeInclusive;
 
 /// Kafka's default retention, and the usual replication factor.

@@ -3,10 +3,10 @@
 use super::rubric::Performance;
 use crate::{Clarification, Estimate, MockInterview, MockRuns};
 use partitura_design::judge::DemandState;
+use partitura_format::{counted, listed};
 use partitura_lesson::challenge::{Challenge, Demand};
 use partitura_lesson::practice::{COMMON, Level, QuestionBank};
 use partitura_lesson::{ListedLesson, Scenario};
-use partitura_words::{counted, listed};
 use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 

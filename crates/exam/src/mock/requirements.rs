@@ -3,11 +3,11 @@
 use crate::plan_of;
 use partitura_design::judge::{Design, demand_terms};
 use partitura_engine::setup::Setting;
+use partitura_format::{grouped, joined};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, FaultAction, FaultScenario, Flaw};
-use partitura_words::{grouped, joined};
 use serde::{Deserialize, Serialize};
 
-partitura_words::table! {
+partitura_format::table! {
     /// A clarifying question, with the interviewer's answer if no demand is about it. `{}` stands for the name of a
     /// record. Browsers and links have the names of the variants.
     #[derive(Serialize, Deserialize)]

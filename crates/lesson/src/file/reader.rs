@@ -5,7 +5,7 @@ use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, err
 use super::faults::{Faults, Told};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, meaning, nearest};
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::ops::{Range, RangeInclusive};
 use tiny_sort::stable::sort_by_key;
 use toml::de::{DeTable, DeValue};

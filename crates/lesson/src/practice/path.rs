@@ -31,7 +31,7 @@ impl PathPage {
     }
 }
 
-partitura_words::table! {
+partitura_format::table! {
     /// The page that has led to a run: its name after `path=` in a link, its address, and the link back to it.
     pub enum PathId: [&'static str; 3] {
         /// The lessons before an interview, which follow each other.

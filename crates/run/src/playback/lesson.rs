@@ -8,8 +8,8 @@ use crate::units::in_words;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
+use partitura_format::counted;
 use partitura_lesson::{Ask, Details, IntendedSymptoms, Pointer, Speed, Step, ViewId};
-use partitura_words::counted;
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.

@@ -5,7 +5,7 @@ use crate::Run;
 use crate::landmark::Landmark;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Condition;
-use partitura_words::clock_ms;
+use partitura_format::clock_ms;
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
 const MIN_US: Micros = 120_000_000;

@@ -5,7 +5,7 @@ use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::{CutView, ProcessState};
 use partitura_engine::wire::Acks;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// A loss is a fault for this time after the event that caused it. Then the run can be well again.
 const LOSS_IS_NEW_US: Micros = 15_000_000;

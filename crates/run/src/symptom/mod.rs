@@ -28,8 +28,8 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::Style;
+use partitura_format::{capitalised, counted};
 use partitura_lesson::IntendedSymptoms;
-use partitura_words::{capitalised, counted};
 use tiny_sort::stable::sort_by_key;
 
 /// One thing that is wrong now.

@@ -5,7 +5,7 @@ use crate::projections::watch::{SymptomWatch, Unacknowledged};
 use partitura_engine::base::{BrokerId, Micros, NodeId, ShortMap};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::wire::Acks;
-use partitura_words::{counted, seconds_down};
+use partitura_format::{counted, seconds_down};
 use std::collections::BTreeSet;
 
 /// A leader that hands over in order is away for less than this.

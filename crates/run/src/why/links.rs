@@ -3,7 +3,7 @@
 use super::{Words, sentence, subject};
 use partitura_engine::base::{EventId, Micros, NodeId};
 use partitura_engine::trace::{Event, Fact};
-use partitura_words::capitalised;
+use partitura_format::capitalised;
 use std::mem::{Discriminant, discriminant};
 
 /// The explanation of an event by its causes.

@@ -103,7 +103,7 @@ impl PermissionStatus {
             None if self.is_held => (" by now.", String::new()),
             None => (". This command gives it:", self.acl.command()),
         };
-        (partitura_words::capitalised(&self.sentence()) + rest, command)
+        (partitura_format::capitalised(&self.sentence()) + rest, command)
     }
 }
 

@@ -3,8 +3,8 @@
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Alert, Focus, Metric};
+use partitura_format::grouped;
 use partitura_run::symptom::Severity;
-use partitura_words::grouped;
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Finds the settings that differ between two runs, and derives the titles of the runs from them.
 
 use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_format::{counted, shortened};
 use partitura_run::plan::SEED;
 use partitura_run::{Run, Sides};
-use partitura_words::{counted, shortened};
 use tiny_sort::stable::sort_by_key;
 
 /// A setting whose values differ between the two runs.

@@ -11,8 +11,8 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
+use partitura_format::{compact_down, grouped};
 use partitura_lesson::ViewId;
-use partitura_words::{compact_down, grouped};
 
 const HAS_MEMBERS: &str =
     "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";

@@ -14,10 +14,10 @@ use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
+use partitura_format::{grouped, shortened};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, ViewId, question_of};
 use partitura_run::symptom::is_cut_off;
-use partitura_words::{grouped, shortened};
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]

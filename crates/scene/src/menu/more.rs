@@ -4,7 +4,7 @@ use super::{Entry, Menu, MenuAction, entry};
 use crate::views::DrawnView;
 use partitura_lesson::ViewId;
 
-partitura_words::table! {
+partitura_format::table! {
     /// An entry, with its label and its note.
     pub enum MoreEntry: [&'static str; 2] {
         /// Opens the terminal with Kafka's command-line tools.

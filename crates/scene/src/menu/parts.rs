@@ -8,8 +8,8 @@ use partitura_engine::apps::application::MigrationStep;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{ProcessFault, Region};
+use partitura_format::capitalised;
 use partitura_lesson::ViewId;
-use partitura_words::capitalised;
 
 /// The menu of a part. `inside` is a picture that shows more of it.
 #[must_use]

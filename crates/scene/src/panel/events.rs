@@ -6,9 +6,9 @@ use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
+use partitura_format::clock_us;
 use partitura_run::Run;
 use partitura_run::why::{ChainLink, PermissionStatus, Why, Words, chain, sentence, subject};
-use partitura_words::clock_us;
 use std::rc::Rc;
 
 /// An event as text.

@@ -2,7 +2,7 @@
 
 use crate::drains;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_words::{grouped, time_up};
+use partitura_format::{grouped, time_up};
 
 /// A row of the lag table.
 #[derive(Debug, Clone, PartialEq, Eq)]

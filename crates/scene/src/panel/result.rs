@@ -8,11 +8,11 @@ use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::DeliveryOutcome::{InDeadLetters, Lost, ProcessedTwice, Refused, StoredTwice};
 use partitura_engine::trace::LedgerColumn;
+use partitura_format::{grouped, time_down};
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms, Span, Text};
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
 use partitura_run::symptom::Bottleneck;
-use partitura_words::{grouped, time_down};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.

@@ -2,7 +2,7 @@
 
 use super::ProcessStatus;
 use partitura_engine::observe::BrokerView;
-use partitura_words::time_exact;
+use partitura_format::time_exact;
 
 impl ProcessStatus {
     /// The state in a word or two: `crashed`, `200 ms each`.

@@ -2,7 +2,7 @@
 
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::{Focus, World};
-use partitura_words::shortened_among;
+use partitura_format::shortened_among;
 
 /// The most characters of a `client.id` on a card.
 pub(crate) const SHORT_NAME: usize = 19;

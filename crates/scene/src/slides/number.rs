@@ -2,9 +2,9 @@
 
 use partitura_engine::observe::Measure;
 use partitura_engine::trace::DeliveryOutcome;
+use partitura_format::{capitalised, grouped};
 use partitura_run::Run;
 use partitura_run::units::with_unit;
-use partitura_words::{capitalised, grouped};
 
 /// What a teacher can choose besides the lag: the name on the slide, and the measure.
 const OTHERS: [(&str, &Measure); 4] = [

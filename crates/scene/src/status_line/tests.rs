@@ -1,10 +1,10 @@
 use super::*;
 use partitura_engine::setup::parse_action;
+use partitura_format::grouped;
 use partitura_run::Run;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
-use partitura_words::grouped;
 
 const SECOND: Micros = 1_000_000;
 

@@ -3,9 +3,9 @@
 use partitura_draw::Ink;
 use partitura_draw::symbols::Badge;
 use partitura_engine::base::ShortMap;
+use partitura_format::grouped;
 use partitura_lesson::{IntendedSymptom, IntendedSymptoms};
 use partitura_run::symptom::{Severity, Symptom, SymptomKind, Symptoms};
-use partitura_words::grouped;
 
 /// Red for a fault, and amber for a warning.
 pub(crate) fn severity_ink(severity: Severity) -> Ink {

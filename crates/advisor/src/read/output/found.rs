@@ -7,7 +7,7 @@ use super::topic_drafts::TopicDrafts;
 use crate::cluster::{Cluster, KafkaVersion, Leader, NodeNumber, NotKept, Partition, Role, Settings, ValueOrigin};
 use crate::load::USUAL_SECONDS;
 use crate::read::{Paste, Refusal, commands};
-use partitura_words::listed;
+use partitura_format::listed;
 use std::collections::BTreeSet;
 
 /// The name of a topic that neither the output nor its command names.

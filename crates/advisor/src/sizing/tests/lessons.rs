@@ -2,11 +2,11 @@
 
 use crate::sizing::{ClusterSize, SizingInput, SizingInputs};
 use partitura_engine::apps::workload::Burst;
+use partitura_format::{bytes_rounded, round_to_digits};
 use partitura_lesson::practice::QuestionSubject;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::link::Link;
 use partitura_run::{Plan, Run};
-use partitura_words::{bytes_rounded, round_to_digits};
 use std::rc::Rc;
 
 fn inputs_at(fragment: &str) -> (SizingInputs, Vec<&'static str>) {

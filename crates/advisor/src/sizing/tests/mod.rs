@@ -4,7 +4,7 @@ mod lessons;
 mod properties;
 
 use super::*;
-use partitura_words::{THIN, bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
+use partitura_format::{THIN, bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 
 /// The example of `docs/handbook/sizing.md`.
 fn clicks() -> SizingInputs {

@@ -2,7 +2,7 @@
 
 use super::{Hottest, Move, Report, Salt, Spread, Then};
 use crate::table;
-use partitura_words::{percent_exact, ratio_rounded};
+use partitura_format::{percent_exact, ratio_rounded};
 use std::fmt::Write as _;
 
 impl Report {

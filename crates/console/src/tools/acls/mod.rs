@@ -8,7 +8,7 @@ use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::sim::Command;
 use partitura_engine::wire::{Acl, AdminApi};
-use partitura_words::joined;
+use partitura_format::joined;
 use selection::{Pattern, constant, entries, patterns, principals};
 
 pub(super) static TOOL: Tool = Tool {

@@ -5,7 +5,7 @@ use crate::hash_order::sorted;
 use crate::options::unconverted;
 use crate::thrown::{Outcome, Thrown, usage};
 use partitura_engine::wire::{Acl, AclOperation, PatternType, ResourceType};
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// `ResourcePatternFilter`.
 pub(super) struct Pattern {

@@ -12,7 +12,7 @@ use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
     self, AdminApi, AdminRefusal, ConfigDefinition, Feature, check_minimum_with_elr, check_topic_configs_together,
 };
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;

@@ -7,7 +7,7 @@ use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let entity = &entities[0];

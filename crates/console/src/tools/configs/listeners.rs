@@ -6,7 +6,7 @@ use crate::thrown::Thrown;
 use partitura_engine::observe::DescribedConfig;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a listener's SASL mechanism.
 const OF_SECURITY: &str = "listeners LIST PLAINTEXT://:9092

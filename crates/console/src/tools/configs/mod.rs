@@ -14,7 +14,7 @@ use crate::call::Call;
 use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::wire::{ConfigDefinition, check_topic_name};
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 /// The names of the configs of groups or of topics.

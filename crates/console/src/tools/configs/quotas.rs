@@ -8,7 +8,7 @@ use crate::thrown::{Outcome, Thrown};
 use partitura_engine::server::coordinator::partition_for::java_hash;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::{AdminApi, as_double, is_quota_of, rounded_outward};
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 /// In the order of the tool's `HashMap`.

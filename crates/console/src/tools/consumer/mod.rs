@@ -13,7 +13,7 @@ use partitura_engine::base::{ErrorCode, Random};
 use partitura_engine::setup::{CONSUMER_PROPERTIES, Setting};
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::{AclOperation, AdminApi, ResourceType, check_topic_name};
-use partitura_words::joined;
+use partitura_format::joined;
 use reading::ConsoleReader;
 
 pub(super) static TOOL: Tool = Tool {

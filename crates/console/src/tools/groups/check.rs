@@ -4,7 +4,7 @@ use super::lookup::Kind;
 use crate::call::Call;
 use crate::thrown::{Outcome, Thrown, usage};
 use crate::tools::uncaught;
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// The ways to choose new offsets.
 pub(super) const SCENARIOS: &str =

@@ -12,7 +12,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {

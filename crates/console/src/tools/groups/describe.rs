@@ -8,7 +8,7 @@ use crate::thrown::{Outcome, Thrown};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::{AdminApi, OffsetSpec};
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
 /// All simulated clients run on one machine.

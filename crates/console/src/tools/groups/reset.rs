@@ -13,7 +13,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);

@@ -3,7 +3,7 @@
 use crate::call::Call;
 use partitura_engine::base::BrokerId;
 use partitura_engine::wire::PartitionState;
-use partitura_words::joined;
+use partitura_format::joined;
 use serde_json::Value;
 
 const UNKNOWN: &str = "Broker: Unknown topic or partition";

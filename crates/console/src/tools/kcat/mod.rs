@@ -17,7 +17,7 @@ use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::{AclOperation, AdminApi, OffsetSpec, ResourceType};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kcat",

@@ -11,7 +11,7 @@ use crate::tools::consumer::{MADE_UP, Shown};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_engine::wire::{IsolationLevel, OffsetSpec};
-use partitura_words::joined;
+use partitura_format::joined;
 use serde_json::Value;
 
 /// The most records of a partition in one poll, so that the page stays usable.

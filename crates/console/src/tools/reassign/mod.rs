@@ -9,7 +9,7 @@ use crate::hash_order::TopicPartition;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 use plan::Plan;
 
 pub(super) static TOOL: Tool = Tool {

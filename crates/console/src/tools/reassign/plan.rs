@@ -9,7 +9,7 @@ use partitura_engine::server::broker::log_dir;
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::wire::{AdminApi, too_few_brokers};
-use partitura_words::joined;
+use partitura_format::joined;
 use tiny_sort::stable::sort_by;
 
 /// Partitions, sorted, each with the ids of its brokers.

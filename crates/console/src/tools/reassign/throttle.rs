@@ -7,7 +7,7 @@ use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::AdminApi;
-use partitura_words::joined;
+use partitura_format::joined;
 
 const RATES: [&str; 2] = [
     "leader.replication.throttled.rate",

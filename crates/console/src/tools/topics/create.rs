@@ -9,7 +9,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminApi, AdminRefusal, check_new_partitions, check_new_topic};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;

@@ -8,7 +8,7 @@ use crate::tools::configs::topic_configs;
 use crate::tools::uuid;
 use partitura_engine::setup::Setting;
 use partitura_engine::wire::{AdminApi, PartitionState};
-use partitura_words::joined;
+use partitura_format::joined;
 
 pub(super) fn describe(call: &Call) -> Outcome {
     let mut topics = match call.options.value("topic-id")? {

@@ -7,7 +7,7 @@ use crate::assignor::Strategy;
 use crate::base::Micros;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{Limits, decimal};
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -15,7 +15,7 @@ use crate::log::{Codec, Content};
 use crate::server::share::AcknowledgementMode;
 use crate::setup::decimal;
 use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, KafkaVersion, OffsetSpec, Schema};
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::sync::Arc;
 
 /// The part of the system that a setting affects. The page groups settings by it.

@@ -7,7 +7,7 @@ use crate::setup::setting::{self, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
 use crate::trace::{AdminCall, Command, ProcessFault};
 use crate::wire::UpgradeType;
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 
 /// Maximum size of the value of a record that is sent by hand, in bytes.

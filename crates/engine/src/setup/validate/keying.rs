@@ -4,7 +4,7 @@ use super::{SetupProblem, problem};
 use crate::apps::workload::{KeyDistribution, KeyRule, Workload};
 use crate::setup::Setup;
 use crate::trace::Command;
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 
 pub(super) fn keying(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {

@@ -28,7 +28,7 @@ use crate::base::Micros;
 use crate::client::consumer::Protocol;
 use crate::client::producer::ProducerConfig;
 use crate::setup::{Limits, LinkConfig, Scope, Setup, TopicSetup};
-use partitura_words::grouped_ascii;
+use partitura_format::grouped_ascii;
 use std::fmt;
 
 /// A reason why a setup cannot be played.

@@ -14,7 +14,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
-use partitura_words::two_digits_rounded;
+use partitura_format::two_digits_rounded;
 
 /// Fewer records are no backlog.
 const MIN_RECORDS: u64 = 10;

@@ -6,7 +6,7 @@ use partitura_engine::apps::application::WorkerOrder;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ConsumerView;
 use partitura_engine::sim::Focus;
-use partitura_words::{counted, shortened, two_digits_rounded};
+use partitura_format::{counted, shortened, two_digits_rounded};
 use std::collections::BTreeMap;
 
 /// A broker with this load is at its limit, in thousandths. Producers that it holds back send no more than it stores.

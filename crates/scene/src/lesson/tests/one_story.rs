@@ -30,7 +30,7 @@ fn values_of(measure: &str, text: &str) -> Vec<u64> {
 
 #[test]
 fn the_value_of_a_measure_is_the_number_in_front_of_it() {
-    let line = format!("P3 falls behind: {} records wait", partitura_words::grouped(1_786));
+    let line = format!("P3 falls behind: {} records wait", partitura_format::grouped(1_786));
     assert_eq!(values_of("wait", &line), [1_786]);
     assert_eq!(values_of("lost", "With acks=1, 3 acknowledged records are lost"), [3]);
     assert_eq!(values_of("lost", "Broker 3 lost its disk"), [0; 0]);

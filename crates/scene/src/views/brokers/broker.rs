@@ -11,9 +11,9 @@ use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at}
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_engine::wire::KafkaVersion;
+use partitura_format::{percent_rounded, seconds_down};
 use partitura_lesson::{Detail, IntendedSymptom};
 use partitura_run::symptom::{Severity, SymptomKind};
-use partitura_words::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let (view, grid) = (cluster.view, &cluster.grid);

@@ -9,9 +9,9 @@ use crate::target::Target;
 use crate::worst_first::{lag_step, sort_by_cached_key};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
+use partitura_format::{compact_down, counted, grouped};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::symptom::Symptom;
-use partitura_words::{compact_down, counted, grouped};
 use std::cmp::Reverse;
 
 /// The least distance between two cards.

@@ -4,7 +4,7 @@ use super::Cluster;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
-use partitura_words::{counted, grouped};
+use partitura_format::{counted, grouped};
 
 /// More records have no tile of their own.
 const MAX_TILES: u64 = 400;

@@ -11,9 +11,9 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
+use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::{Symptom, SymptomKind};
-use partitura_words::grouped;
 
 /// A vessel is two thirds full with the records of this many seconds. It never overflows: the more there are, the more
 /// records a square stands for.

@@ -10,9 +10,9 @@ use crate::target::Target;
 use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, words_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
+use partitura_format::{grouped, percent_rounded};
 use partitura_lesson::Detail;
 use partitura_run::projections::traffic::RecordId;
-use partitura_words::{grouped, percent_rounded};
 use tiny_sort::stable::sort_by_key;
 
 /// How long a truncation is shown, in virtual time.

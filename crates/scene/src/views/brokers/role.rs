@@ -4,7 +4,7 @@ use crate::process::ProcessStatus;
 use partitura_draw::Ink;
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, ReplicaView};
 
-partitura_words::table! {
+partitura_format::table! {
     /// The state of a copy: its word in the picture, the colour of that, and its words in a sentence.
     pub(super) enum Role: (&'static str, Ink, &'static str) {
         Leader = ("leader", Ink::Text, "leader"),

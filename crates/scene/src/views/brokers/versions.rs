@@ -11,7 +11,7 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::server::controller::Controller;
 use partitura_engine::sim::Command;
 use partitura_engine::wire::KafkaVersion;
-use partitura_words::joined;
+use partitura_format::joined;
 
 /// How long a refusal is shown.
 const SHOWN_US: Micros = 3_000_000;

@@ -12,8 +12,8 @@ use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
 use partitura_engine::sim::Focus;
+use partitura_format::{counted, grouped, percent_rounded, seconds_down};
 use partitura_run::symptom::Heat;
-use partitura_words::{counted, grouped, percent_rounded, seconds_down};
 use tiny_sort::stable::sort;
 
 /// The shortest queue of a broker that is reported.

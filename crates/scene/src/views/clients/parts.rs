@@ -8,8 +8,8 @@ use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_a
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::sim::{Command, Focus};
+use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
-use partitura_words::bytes_down;
 
 /// The time on the screen in which a parcel travels along its band.
 const TRAVEL_US: f64 = 900_000.0;

@@ -9,8 +9,8 @@ use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
+use partitura_format::grouped;
 use partitura_run::projections::clients::Transfers;
-use partitura_words::grouped;
 use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 6.0;

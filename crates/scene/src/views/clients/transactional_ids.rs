@@ -8,9 +8,9 @@ use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
+use partitura_format::time_exact;
 use partitura_lesson::IntendedSymptom;
 use partitura_run::projections::clients::{IdTaken, TransactionOutcome};
-use partitura_words::time_exact;
 use tiny_sort::stable::sort_by_key;
 
 const MARGIN: f64 = 12.0;

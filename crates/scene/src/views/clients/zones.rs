@@ -8,8 +8,8 @@ use partitura_draw::symbols::Rule;
 use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, symbols};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
+use partitura_format::{grouped, time_down};
 use partitura_lesson::IntendedSymptom;
-use partitura_words::{grouped, time_down};
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 8.0;

@@ -10,7 +10,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, words_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// Brokers are numbered from here among the parts that move.
 const FIRST_PART: u32 = 100;

@@ -8,9 +8,9 @@ use partitura_draw::symbols::{Consumer, Mood, Stack, card, cross_symbol};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_format::{counted, grouped};
 use partitura_run::projections::traffic::Samples;
 use partitura_run::symptom::{Severity, SymptomKind};
-use partitura_words::{counted, grouped};
 
 /// An edge is live for this long after a record.
 const LIVE_US: Micros = 1_000_000;

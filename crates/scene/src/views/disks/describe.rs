@@ -2,7 +2,7 @@
 
 use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
-use partitura_words::{counted, grouped};
+use partitura_format::{counted, grouped};
 
 impl DisksScene {
     /// What a block stands for, and what is left out.

@@ -14,7 +14,7 @@ use partitura_draw::symbols::{self, Rule};
 use partitura_draw::{
     Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, words_at,
 };
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 /// Below this width, a machine has no space for the names of its parts.
 const NARROW: f64 = 170.0;

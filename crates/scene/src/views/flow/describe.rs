@@ -4,7 +4,7 @@ use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail
 use super::record::{FlowRecord, FlowRecordId, Station};
 use crate::rates::rate_words;
 use partitura_draw::RecordLook;
-use partitura_words::{counted, grouped, percent_rounded, time_exact};
+use partitura_format::{counted, grouped, percent_rounded, time_exact};
 
 /// The whole picture in a few sentences.  The page puts what is wrong in front of them.
 pub(super) fn describe(model: &FlowModel) -> String {

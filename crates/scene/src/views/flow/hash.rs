@@ -10,8 +10,8 @@ use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
+use partitura_format::{grouped, shortened};
 use partitura_run::projections::traffic::{NamedRecord, RouteKey};
-use partitura_words::{grouped, shortened};
 
 /// The steps from one key to its partition.
 #[derive(Debug, Clone, PartialEq)]

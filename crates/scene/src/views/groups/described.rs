@@ -3,7 +3,7 @@
 //! addresses, so the name of a host is that of its process.
 
 use partitura_engine::observe::{GroupPartitionView, GroupView, MemberView};
-use partitura_words::time_down;
+use partitura_format::time_down;
 
 /// Stands for a missing value.
 const MISSING: &str = "-";

@@ -5,8 +5,8 @@ use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::observe::GroupView;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::GroupHistory;
+use partitura_format::{counted, grouped, time_down};
 use partitura_run::Run;
-use partitura_words::{counted, grouped, time_down};
 
 /// One metric above the chart.
 #[derive(Debug, Clone, PartialEq, Eq)]

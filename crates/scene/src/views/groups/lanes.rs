@@ -6,7 +6,7 @@ use crate::process::history::member_state;
 use crate::symptom_marks::SymptomMark;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
-use partitura_words::time_down;
+use partitura_format::time_down;
 use tiny_sort::stable::sort_by_key;
 
 /// A horizontal lane of the chart, for one member or one partition.

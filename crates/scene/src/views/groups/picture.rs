@@ -9,7 +9,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{self, Consumer, Mood};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// A narrower bar has no tooltip.
 const MIN_WIDTH: f64 = 4.0;

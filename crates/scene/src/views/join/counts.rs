@@ -7,7 +7,7 @@ use partitura_draw::symbols::{cross_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
-use partitura_words::{compact_down, grouped};
+use partitura_format::{compact_down, grouped};
 
 /// The scale of all bars.
 #[derive(Clone, Copy)]

@@ -12,7 +12,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::sim::Focus;
-use partitura_words::{counted, grouped};
+use partitura_format::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 /// The least and the most height of a line.

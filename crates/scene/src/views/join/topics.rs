@@ -10,7 +10,7 @@ use crate::target::Target;
 use partitura_draw::symbols::{card, lane};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
-use partitura_words::counted;
+use partitura_format::counted;
 use tiny_sort::stable::sort_by_key;
 
 impl Scene<'_> {

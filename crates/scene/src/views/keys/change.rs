@@ -2,8 +2,8 @@
 
 use super::words::part;
 use partitura_draw::KeyMark;
+use partitura_format::{counted, grouped, percent_exact};
 use partitura_keys::{ClientHash, KeyAt, Keys, moved};
-use partitura_words::{counted, grouped, percent_exact};
 
 /// A key that gets another partition.
 #[derive(Debug, Clone, PartialEq)]

@@ -1,7 +1,7 @@
 //! The partition of a key in every client, and whether two services would separate its records.
 
+use partitura_format::{grouped, percent_exact};
 use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
-use partitura_words::{grouped, percent_exact};
 use tiny_sort::stable::sort_by_key;
 
 /// Clients that choose the same partition.

@@ -2,9 +2,9 @@
 
 use super::words;
 use partitura_draw::KeyMark;
+use partitura_format::{counted, percent_exact, ratio_rounded};
 use partitura_keys::{KeyAt, KeyPartitions, Keys, Skew, shares};
 use partitura_run::symptom::Heat;
-use partitura_words::{counted, percent_exact, ratio_rounded};
 
 /// The row of one partition.
 #[derive(Debug, Clone, PartialEq)]

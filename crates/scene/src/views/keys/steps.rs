@@ -1,7 +1,7 @@
 //! murmur2 step by step.
 
 use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
-use partitura_words::{grouped, signed};
+use partitura_format::{grouped, signed};
 
 /// A step of the computation.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
+use partitura_format::{capitalised, counted, grouped, percent_exact};
 use partitura_keys::{
     ClientHash, Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };
-use partitura_words::{capitalised, counted, grouped, percent_exact};
 
 /// With more keys, a link could not hold the workload.
 const MAX_KEYS: usize = 1_000;

@@ -1,7 +1,7 @@
 //! Numbers and sentences of the view.
 
+use partitura_format::{counted, percent_exact};
 use partitura_keys::Hottest;
-use partitura_words::{counted, percent_exact};
 
 /// A share as percent. A small one is not 0.
 pub fn part(permille: u32, is_some: bool) -> String {

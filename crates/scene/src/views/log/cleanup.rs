@@ -4,7 +4,7 @@ use super::strip::SegmentFrame;
 use partitura_engine::base::Micros;
 use partitura_engine::log::{Breach, Cleanable, LogConfig};
 use partitura_engine::server::broker::Replica;
-use partitura_words::{bytes_down, counted, grouped, percent_rounded, time_exact, time_up};
+use partitura_format::{bytes_down, counted, grouped, percent_rounded, time_exact, time_up};
 
 /// What is to become of the segments in a frame.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::log::Log;
-use partitura_words::{bytes_down, clock_ms, grouped};
+use partitura_format::{bytes_down, clock_ms, grouped};
 
 /// The most entries that are listed of each index.
 const ENTRIES: usize = 3;

@@ -10,8 +10,8 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
+use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
-use partitura_words::grouped;
 
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]

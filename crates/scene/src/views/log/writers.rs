@@ -6,8 +6,8 @@ use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::client::producer::Producer;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
+use partitura_format::{capitalised, counted, time_up};
 use partitura_run::why::node;
-use partitura_words::{capitalised, counted, time_up};
 use tiny_sort::stable::sort_by_key;
 
 /// The most writers that are listed, and the most partitions in a sentence.

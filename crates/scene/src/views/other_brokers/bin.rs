@@ -5,8 +5,8 @@ use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, words_at};
+use partitura_format::counted;
 use partitura_run::projections::other_brokers::ProcessedMessage;
-use partitura_words::counted;
 
 /// The jobs that are seen in the bin.
 const SCRAPS: u64 = 6;

@@ -8,9 +8,9 @@ use crate::target::{SystemPart, Target};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape};
 use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
 use partitura_engine::base::System;
+use partitura_format::{counted, grouped};
 use partitura_run::Run;
 use partitura_run::projections::other_brokers::OtherBrokerHistory;
-use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 /// The most tiles in front of a consumer.

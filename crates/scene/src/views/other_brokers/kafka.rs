@@ -13,10 +13,10 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, symb
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
+use partitura_format::{counted, grouped};
 use partitura_run::projections::failed_records::BlockingRecord;
 use partitura_run::projections::traffic::Handler;
 use partitura_run::symptom::SymptomArea;
-use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 /// A partition at its place.

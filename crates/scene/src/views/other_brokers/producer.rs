@@ -5,7 +5,7 @@ use crate::target::Target;
 use partitura_draw::symbols::card;
 use partitura_draw::{Course, Ink, Rect, Shape, symbols};
 use partitura_engine::base::Micros;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// Above this many jobs in a second of wall time, the eye cannot follow single ones.
 const MAX_FOLLOWED: f64 = 14.0;

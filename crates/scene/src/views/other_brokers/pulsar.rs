@@ -11,7 +11,7 @@ use partitura_draw::symbols::{card, cylinder, ring, tick_symbol};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, symbols, words_at};
 use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
-use partitura_words::{counted, seconds_down};
+use partitura_format::{counted, seconds_down};
 
 /// A dead broker has its cross for this long. Then only its outline stays.
 const MOURNED_US: Micros = 60_000_000;

@@ -9,7 +9,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::apps::systems::{OtherConsumer, RabbitMqQueueType};
 use partitura_engine::base::KeyId;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// The most tiles in the queue.
 const MAX_QUEUED: usize = 48;

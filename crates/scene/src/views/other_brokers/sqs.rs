@@ -10,7 +10,7 @@ use partitura_draw::symbols::ring;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{KeyId, Micros};
-use partitura_words::{counted, seconds_down};
+use partitura_format::{counted, seconds_down};
 
 /// The most hidden jobs that are drawn without a consumer.
 const MAX_ABANDONED: usize = 6;

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Stack, cross_symbol};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_engine::base::Micros;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// The most tiles in a stack.
 pub(super) const MAX: usize = 40;

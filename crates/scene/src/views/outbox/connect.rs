@@ -8,7 +8,7 @@ use partitura_draw::symbols::{card, plug};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 /// Its number for [`Sheet::ease`]. The columns have the first ones.
 const PART: u32 = 100;

@@ -2,8 +2,8 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
+use partitura_format::{capitalised, ordinal};
 use partitura_run::projections::requests::Request;
-use partitura_words::{capitalised, ordinal};
 
 /// What a request lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

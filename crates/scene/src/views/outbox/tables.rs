@@ -9,7 +9,7 @@ use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::cylinder;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words, words_at};
 use partitura_engine::base::System;
-use partitura_words::counted;
+use partitura_format::counted;
 
 pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, font, is_down) = (layout.database, sheet.font, model.is_down(System::Database));

@@ -8,7 +8,7 @@ use partitura_draw::symbols::{Consumer, Mood, card, cross_symbol, lane};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
-use partitura_words::counted;
+use partitura_format::counted;
 
 pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (name, font) = (&model.topic.topic().name, sheet.font);

@@ -6,8 +6,8 @@ use super::topic::TopicBand;
 use super::work::WorkBand;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Readings};
+use partitura_format::{counted, grouped, seconds_down};
 use partitura_run::Run;
-use partitura_words::{counted, grouped, seconds_down};
 
 /// A row of the comparison.
 #[derive(Debug, Clone, PartialEq)]

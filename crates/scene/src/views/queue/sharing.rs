@@ -8,7 +8,7 @@ use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 use partitura_engine::server::share::RecordState;
 use partitura_engine::sim::Focus;
-use partitura_words::seconds_down;
+use partitura_format::seconds_down;
 
 /// A share group at one moment.
 #[derive(Debug, Clone, PartialEq)]

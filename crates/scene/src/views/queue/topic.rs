@@ -9,9 +9,9 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, GroupView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setup;
+use partitura_format::{counted, grouped};
 use partitura_run::Run;
 use partitura_run::symptom::Symptoms;
-use partitura_words::{counted, grouped};
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]

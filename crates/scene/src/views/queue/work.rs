@@ -6,7 +6,7 @@ use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Focus, QueueView, QueuedView};
 use partitura_engine::wire::WorkItem;
-use partitura_words::{counted, seconds_down};
+use partitura_format::{counted, seconds_down};
 
 /// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
 #[derive(Debug, Clone, PartialEq)]

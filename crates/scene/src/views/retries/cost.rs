@@ -7,8 +7,8 @@ use partitura_engine::base::TopicId;
 use partitura_engine::observe::{Measure, Readings, RetriesView};
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::DeliveryOutcome;
+use partitura_format::{grouped, seconds_down};
 use partitura_run::Run;
-use partitura_words::{grouped, seconds_down};
 
 /// One metric.
 #[derive(Debug, Clone, PartialEq)]

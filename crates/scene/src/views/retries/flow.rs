@@ -5,9 +5,9 @@ use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
+use partitura_format::{counted, grouped, seconds_down, time_exact};
 use partitura_run::Run;
 use partitura_run::projections::failed_records::{FailedRecords, FailureCounts};
-use partitura_words::{counted, grouped, seconds_down, time_exact};
 use tiny_sort::stable::{sort, sort_by_key};
 
 /// Which of the topics a column stands for.

@@ -7,9 +7,9 @@ use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId
 use partitura_engine::log::RetryHeaders;
 use partitura_engine::observe::{FailedView, RetriesView};
 use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
+use partitura_format::{clock_ms, seconds_down, time_exact};
 use partitura_run::history::Mark;
 use partitura_run::{RecordName, Run};
-use partitura_words::{clock_ms, seconds_down, time_exact};
 
 /// The way of the chosen record.
 #[derive(Debug, Clone, PartialEq)]

@@ -4,10 +4,10 @@ use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
+use partitura_format::{clock_ms, counted, seconds_down};
 use partitura_run::Run;
 use partitura_run::projections::failed_records::{BlockingRecord, PassedOver};
 use partitura_run::why::node;
-use partitura_words::{clock_ms, counted, seconds_down};
 
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]

@@ -151,7 +151,7 @@ fn form(field: SchemaField) -> PegForm {
 
 /// `id and amount`.
 pub(super) fn listed(schema: Schema) -> String {
-    partitura_words::listed(schema.fields().iter().map(|field| field.name))
+    partitura_format::listed(schema.fields().iter().map(|field| field.name))
 }
 
 /// The first field of the reader for which the writer's records have no value.

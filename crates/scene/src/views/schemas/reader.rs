@@ -11,8 +11,8 @@ use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{Consumer, Mood, card, lane, tick_symbol};
 use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
-use partitura_words::{counted, grouped};
 
 impl Reader<'_> {
     fn symptom(&self) -> Option<Severity> {

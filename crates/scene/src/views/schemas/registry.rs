@@ -11,7 +11,7 @@ use partitura_draw::symbols::{card, cross_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::wire::Schema;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// The wall time in which a schema travels between the registry and a client.
 const TRAVELS_US: f64 = 900_000.0;

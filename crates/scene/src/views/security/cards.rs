@@ -13,8 +13,8 @@ use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
+use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::Detail;
-use partitura_words::{capitalised, counted, grouped};
 
 /// About the most tiles of the picture.
 const MAX_TILES: usize = 140;

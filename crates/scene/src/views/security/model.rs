@@ -7,9 +7,9 @@ use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, Proof};
+use partitura_format::capitalised;
 use partitura_lesson::Target;
 use partitura_run::why::PermissionStatus;
-use partitura_words::capitalised;
 
 /// The producers of one topic, the consumers of one group, a consumer from the console, or other clients of one user.
 pub(super) struct Application<'w> {

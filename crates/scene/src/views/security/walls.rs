@@ -7,8 +7,8 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{Badge, cross_symbol, no_entry_symbol, tick_symbol};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_format::capitalised;
 use partitura_run::why::PermissionStatus;
-use partitura_words::capitalised;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {

@@ -5,8 +5,8 @@ use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::{SystemPart, Target};
 use partitura_draw::{Ink, Rect, symbols, words_at};
+use partitura_format::counted;
 use partitura_lesson::ViewId;
-use partitura_words::counted;
 
 /// The width of the button behind the brokers, with its margins.
 const BUTTON_W: f64 = 36.0;

@@ -18,10 +18,10 @@ use partitura_engine::base::{NodeId, System};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
+use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::{Party, Passage};
 use partitura_run::symptom::Severity;
-use partitura_words::{capitalised, counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 /// A row of such a card.

@@ -6,9 +6,9 @@ use partitura_draw::symbols::{Pile, striped};
 use partitura_draw::{Colour, Ink, Point, Rect, around, symbols};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
+use partitura_format::grouped;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
-use partitura_words::grouped;
 
 /// What a lane shows.
 pub(super) struct Lane<'w> {

@@ -10,8 +10,8 @@ use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, PathData, Point, Rect, around, symbols};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
+use partitura_format::{bytes_down, counted, grouped};
 use partitura_lesson::Detail;
-use partitura_words::{bytes_down, counted, grouped};
 
 /// The most characters of a `client.id` in a tooltip. The card cuts it to its own width.
 const LONGEST_ID: usize = 100;

@@ -4,7 +4,7 @@ use super::card::Card;
 use partitura_draw::{Ink, PathData, Point, Rect, symbols};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 /// The most keys that have a column.
 const COLUMNS: usize = 6;

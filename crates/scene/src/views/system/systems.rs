@@ -13,11 +13,11 @@ use partitura_draw::{Ink, Rect, symbols, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
+use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::Party;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
-use partitura_words::{capitalised, counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 pub(super) fn draw_system(card: &mut Card, system: System) {

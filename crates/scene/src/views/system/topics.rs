@@ -15,10 +15,10 @@ use partitura_engine::observe::TierView;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
+use partitura_format::{counted, grouped, time_down};
 use partitura_lesson::ViewId;
 use partitura_run::projections::system::{Party, Passage};
 use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Symptoms};
-use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 

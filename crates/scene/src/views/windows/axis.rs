@@ -4,7 +4,7 @@ use super::model::{WINDOWS, WindowsModel};
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, words_at};
 use partitura_engine::log::Timestamp;
-use partitura_words::{clock_ms, clock_s};
+use partitura_format::{clock_ms, clock_s};
 use std::f64::consts::TAU;
 
 /// Where each time is.

@@ -6,7 +6,7 @@ use super::model::{Row, Window};
 use super::records::Delivery;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
-use partitura_words::{counted, grouped, time_exact};
+use partitura_format::{counted, grouped, time_exact};
 
 /// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
 const MOUTH: f64 = 0.82;

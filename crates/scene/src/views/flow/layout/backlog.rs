@@ -3,7 +3,7 @@
 use super::FlowScene;
 use crate::symptom_marks::severity_ink;
 use partitura_draw::{Ink, PathData, Rect, Shape, symbols, words_at};
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 impl FlowScene {
     /// They are a pile at the producers, or below the keys.

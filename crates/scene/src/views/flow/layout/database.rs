@@ -5,8 +5,8 @@ use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
 use partitura_draw::symbols::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
-use partitura_words::grouped;
 
 impl FlowScene {
     pub(super) fn draw_database(&mut self, FlowDatabase { effects, sent }: &FlowDatabase) {

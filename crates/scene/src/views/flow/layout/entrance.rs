@@ -5,8 +5,8 @@ use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
+use partitura_format::grouped;
 use partitura_run::symptom::Severity;
-use partitura_words::grouped;
 
 impl FlowScene {
     pub(super) fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {

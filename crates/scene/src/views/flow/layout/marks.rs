@@ -5,8 +5,8 @@ use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::symbols::striped;
 use partitura_draw::{Ink, Rect, Shape, symbols, words_at};
+use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
-use partitura_words::grouped;
 
 impl FlowScene {
     /// The x of the committed offset. If that is not drawn, it is the position's.

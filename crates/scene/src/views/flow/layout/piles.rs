@@ -5,8 +5,8 @@ use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::{Ink, Point, Rect, Shape, words_at};
+use partitura_format::{grouped, seconds_down};
 use partitura_run::symptom::SymptomKind;
-use partitura_words::{grouped, seconds_down};
 
 impl FlowScene {
     pub(super) fn draw_pile(&mut self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {

@@ -7,8 +7,8 @@ use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, words_at};
+use partitura_format::{grouped, time_exact};
 use partitura_lesson::ViewId;
-use partitura_words::{grouped, time_exact};
 
 /// A retry topic or the dead-letter topic at its place.
 #[derive(Debug, Clone, PartialEq)]

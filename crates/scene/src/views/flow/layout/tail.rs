@@ -5,8 +5,8 @@ use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowSum, Tail};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
+use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
-use partitura_words::grouped;
 use tiny_sort::stable::sort_by;
 
 /// The distance between two counts of one consumer.

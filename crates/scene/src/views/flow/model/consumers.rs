@@ -12,8 +12,8 @@ use partitura_draw::symbols::{Mood, Pile};
 use partitura_engine::apps::consumer_app::{ConsumerApp, WorkerTask};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
+use partitura_format::seconds_down;
 use partitura_run::projections::traffic::{HandledRecord, Handler, Outcome};
-use partitura_words::seconds_down;
 
 use partitura_run::symptom::{Severity, SymptomKind};
 

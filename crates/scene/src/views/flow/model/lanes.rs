@@ -11,10 +11,10 @@ use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
+use partitura_format::seconds_down;
 use partitura_lesson::Detail;
 use partitura_run::projections::traffic::{DetourPlace, RecordId, RouteKey};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
-use partitura_words::seconds_down;
 use std::iter::successors;
 
 /// The lane of a partition, or of all partitions that have none of their own.

@@ -6,8 +6,8 @@ use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
+use partitura_format::seconds_down;
 use partitura_run::projections::traffic::{Detour, DetourPlace, Handler, RecordId};
-use partitura_words::seconds_down;
 use tiny_sort::stable::sort_by_key;
 
 /// A retry topic or the dead-letter topic, with all its partitions.

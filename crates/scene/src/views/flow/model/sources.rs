@@ -10,8 +10,8 @@ use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::murmur2::murmur2;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_format::{counted, shortened};
 use partitura_run::projections::traffic::{Route, RouteKey};
-use partitura_words::{counted, shortened};
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 

@@ -3,8 +3,8 @@
 use super::lanes::{ChartLane, of_members, of_partitions};
 use super::scene::{ExplainedRebalance, Past};
 use partitura_engine::base::{EventId, Micros};
+use partitura_format::{clock_s, time_down};
 use partitura_run::chart::ChartLanes;
-use partitura_words::{clock_s, time_down};
 
 /// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]

@@ -9,8 +9,8 @@ use partitura_draw::symbols::{self, Consumer};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
+use partitura_format::{grouped, shortened_among, time_up};
 use partitura_lesson::IntendedSymptom;
-use partitura_words::{grouped, shortened_among, time_up};
 
 /// The distance between two cards, at least and at most.
 const PITCH: (f64, f64) = (64.0, 190.0);

@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, Rule};
 use partitura_draw::{Ink, Point, Rect, words_at};
-use partitura_words::counted;
+use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let (topic, copy, (partition, broker), font) = (log.topic, log.copy, log.copy.id, sheet.font);

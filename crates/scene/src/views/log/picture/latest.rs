@@ -4,7 +4,7 @@ use super::places::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, words_at};
-use partitura_words::listed;
+use partitura_format::listed;
 
 const TITLE: &str = "The newest record of each key";
 

@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_engine::setup::Setting;
-use partitura_words::{percent_rounded, seconds_down};
+use partitura_format::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.copy.lifetimes.is_empty() {

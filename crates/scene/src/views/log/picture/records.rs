@@ -7,7 +7,7 @@ use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
 use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, words_at};
-use partitura_words::grouped;
+use partitura_format::grouped;
 
 /// The tile of a column that has a record.
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> Option<Tile> {

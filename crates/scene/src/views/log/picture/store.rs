@@ -21,7 +21,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     shapes.extend((size.bounds().right() < right).then(|| Ink::Soft.text(size)));
     sheet.layer(format!("head-{}", log.id), shapes);
     let offsets = log.copy.strip.frames.iter().filter(|frame| !frame.segments.is_empty());
-    let segments = partitura_words::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
+    let segments = partitura_format::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
     let mut words = format!("The remote store has {segments} of P{}.", log.copy.id.0.index);
     words.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
     sheet.say(words.clone());

@@ -22,9 +22,9 @@ use partitura_engine::log::{Codec, Log, LogConfig, Record};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
+use partitura_format::{bytes_down, counted, grouped};
 use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::symptom::Symptoms;
-use partitura_words::{bytes_down, counted, grouped};
 use std::rc::Rc;
 
 /// The most partitions that are shown. If all topics fit, all are shown.

@@ -7,7 +7,7 @@ use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::log::StoreCall;
 use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
-use partitura_words::{bytes_down, counted, grouped, time_exact};
+use partitura_format::{bytes_down, counted, grouped, time_exact};
 
 /// What only the store's row has.
 #[derive(Debug, Clone, PartialEq)]

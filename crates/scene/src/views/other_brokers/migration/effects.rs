@@ -8,7 +8,7 @@ use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
 use partitura_draw::symbols::{cross_symbol, cylinder};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
-use partitura_words::{counted, grouped};
+use partitura_format::{counted, grouped};
 
 pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, columns: &Columns, migration: &Migration) {
     let (mut shapes, inside) = cylinder(board.effects, false);

@@ -12,8 +12,8 @@ use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::trace::Region;
+use partitura_format::time_down;
 use partitura_run::projections::traffic::RecordId;
-use partitura_words::time_down;
 
 const NAME: &str = "MirrorMaker";
 /// The width of a channel for dots.

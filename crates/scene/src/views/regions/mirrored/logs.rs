@@ -12,8 +12,8 @@ use partitura_draw::symbols::{cross_symbol, lane, striped};
 use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, symbols, words_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
+use partitura_format::counted;
 use partitura_run::projections::traffic::RecordId;
-use partitura_words::counted;
 
 /// A tile that appears has travelled if its record has moved within this wall time. Others only come out of the bar.
 const RECENT_US: f64 = 400_000.0;

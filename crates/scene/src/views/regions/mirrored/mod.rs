@@ -18,8 +18,8 @@ use model::{LogPair, RegionLog, is_down};
 use partitura_draw::symbols::cross_symbol;
 use partitura_draw::{Ink, Point, Rect, symbols, words_at};
 use partitura_engine::trace::Region;
+use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
-use partitura_words::{capitalised, grouped};
 use scale::Scale;
 
 const REGIONS: [Region; 2] = [Region::East, Region::West];

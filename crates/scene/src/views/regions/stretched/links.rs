@@ -7,7 +7,7 @@ use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Course, Ink, PathData, Point, Shape, between, words_at};
-use partitura_words::time_down;
+use partitura_format::time_down;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let (mut shapes, mut captions) = (Vec::new(), Captions::default());

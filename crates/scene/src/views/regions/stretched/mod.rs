@@ -14,7 +14,7 @@ use model::Stretched;
 use partitura_draw::symbols::{cross_symbol, tick_symbol};
 use partitura_draw::{Course, Ink, Point, around, draw_tiles, words_at};
 use partitura_engine::base::NodeId;
-use partitura_words::counted;
+use partitura_format::counted;
 
 /// The pile below the producer has at most this many records.
 const MAX_WAITING: usize = 24;

@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
 use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
-use partitura_words::time_down;
+use partitura_format::time_down;
 
 /// The bars have room for at least this wait. So a short one looks short.
 const MIN_ROOM_US: Micros = 180_000;
