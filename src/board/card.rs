@@ -43,7 +43,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     let (kind, name) = card
         .part
         .as_ref()
-        .map_or(("cluster", "Brokers"), |id| (id.kind_words(), &id.name));
+        .map_or(("cluster", "Brokers"), |id| (id.kind_label(), &id.name));
     html! {
         <section ref={node} class="board-card" role="dialog" aria-label={format!("{name}, {kind}")} tabindex="-1"
             data-testid="part-card" {onkeydown}>

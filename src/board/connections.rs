@@ -84,7 +84,7 @@ pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, of
         html! {
             <button type="button" aria-disabled={is_refused.then_some("true")} {onclick}
                 data-testid={format!("offer-{}", part.name)}>
-                <strong>{ &part.name }</strong><small>{ part.kind_words() }</small>
+                <strong>{ &part.name }</strong><small>{ part.kind_label() }</small>
                 if !note.is_empty() { <span>{ note }</span> }
             </button>
         }

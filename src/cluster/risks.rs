@@ -120,7 +120,7 @@ fn RiskCard(
                 }
             </div>
             { for risk.cautions(&report.state).into_iter().map(warning) }
-            <Folded summary={format!("The fix: {}", risk.cure_in_words())} inside={cure} />
+            <Folded summary={format!("The fix: {}", risk.cure_text())} inside={cure} />
         </li>
     }
 }

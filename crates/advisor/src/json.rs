@@ -178,7 +178,7 @@ impl Report {
             "harmed": verdict.harmed,
             "harmed_with_cure": verdict.harmed_with_cure,
             "verdict": verdict.text,
-            "cure": risk.cure_in_words(),
+            "cure": risk.cure_text(),
             "cautions": risk.cautions(&self.state),
             "link": verdict.link,
             "markdown": risk.instructions(self, Some(verdict)).to_markdown(""),

@@ -45,7 +45,7 @@ impl Objection {
                 Some(remark) if is_of_a_group && !case.change.settings.iter().all(is_of_the_client) => {
                     format!("This concerns {whom}. {remark}")
                 }
-                _ => format!("Give {whom} {}.", risk.cure_in_words()),
+                _ => format!("Give {whom} {}.", risk.cure_text()),
             };
             Ok(Proof::new(&report, risk)?.first_harm()?.map(|link| Self {
                 title: risk.rule.title.to_owned(),

@@ -37,7 +37,7 @@ impl Edit {
     /// The change, after *Undone:*.
     fn words(&self) -> String {
         match self {
-            Self::Add(id) => format!("the new {} {}", id.kind_words(), id.name),
+            Self::Add(id) => format!("the new {} {}", id.kind_label(), id.name),
             Self::Rename(_, name) => format!("the name {name}"),
             Self::Remove(id) => format!("the removal of {}", id.name),
             Self::Connect(Connection { from, to }, _) => format!("the connection from {} to {}", from.name, to.name),

@@ -57,7 +57,7 @@ impl PartId {
 
     /// Its kind, as the page names it.
     #[must_use]
-    pub fn kind_words(&self) -> &'static str {
+    pub fn kind_label(&self) -> &'static str {
         match self.kind {
             PartKind::StreamStep => "stream step",
             kind => kind.name(),

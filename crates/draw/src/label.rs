@@ -179,7 +179,7 @@ pub fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
 }
 
 /// A text whose small letters are centred on `y`.
-pub fn words_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
+pub fn text_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     words(x, y + 0.36 * size, size, text)
 }
 

@@ -28,7 +28,7 @@ pub use course::{Course, point_along};
 pub use dot::Dot;
 pub use geometry::{Point, Rect, around, between, on_curve};
 pub use ink::{Ink, Paint};
-pub use label::{Align, Label, words, words_at};
+pub use label::{Align, Label, text_at, words};
 pub use length::px;
 pub use motion::Motion;
 pub use path::PathData;

@@ -1,6 +1,6 @@
 //! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
 
-use crate::{Ink, Outline, Paint, Shape, Theme, px, words_at};
+use crate::{Ink, Outline, Paint, Shape, Theme, px, text_at};
 use partitura_format::joined;
 use std::fmt::Write;
 
@@ -20,7 +20,7 @@ impl Still {
     #[must_use]
     pub fn with_caption(mut self, text: &str) -> Self {
         const HEIGHT: f64 = 36.0;
-        let label = words_at(12.0, self.size.1 + HEIGHT / 2.0, 15.0, text).strong();
+        let label = text_at(12.0, self.size.1 + HEIGHT / 2.0, 15.0, text).strong();
         let size = (15.0 * (self.size.0 - 24.0) / label.width()).clamp(10.0, 15.0);
         self.shapes
             .push(Ink::Text.text(label.size(size).fit(self.size.0 - 16.0)));

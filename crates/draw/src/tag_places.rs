@@ -1,7 +1,7 @@
 //! Finds a place for each name and label, where it covers no other text.
 
 use crate::tile::NAME_SIZE;
-use crate::{Ink, PathData, Point, Rect, Shape, Tile, words_at};
+use crate::{Ink, PathData, Point, Rect, Shape, Tile, text_at};
 use tiny_sort::stable::sort_by;
 
 /// The height of the frame of a name or a label.
@@ -44,20 +44,20 @@ impl TagPlaces {
 
     /// Gives a tile a frame with that text.
     pub fn call_out(&mut self, tile: &mut Tile, text: String) {
-        let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
+        let label = text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
     }
 
     /// The width of a step's label.
     pub fn label_width(&self, text: &str) -> f64 {
-        words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
+        text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
     }
 
     /// A step's label, at the upper or the lower edge of a thing.
     pub fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
         let frame = self.find(near, self.label_width(text), false);
-        let label = words_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
+        let label = text_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
         [
             Ink::Focus.fill().rect(frame, 9.0),
             Ink::Paper.text(label.middle().fit(self.widest())),

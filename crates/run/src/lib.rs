@@ -129,7 +129,7 @@ impl Run {
     }
 
     /// A command as the timeline names it: `crash broker 3`.
-    pub fn words_for(&self, command: &Command) -> String {
+    pub fn text_for(&self, command: &Command) -> String {
         let words = Words {
             names: self.world.names(),
             topic: self.focus().topic_id(),

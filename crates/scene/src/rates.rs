@@ -17,6 +17,6 @@ pub(crate) fn usual_rate(world: Focus) -> f64 {
 }
 
 /// `600/s`. It has two metrics that count, because it is a measurement.
-pub(crate) fn rate_words(per_s: f64) -> String {
+pub(crate) fn rate_text(per_s: f64) -> String {
     two_digits_rounded(per_s) + "/s"
 }

@@ -137,7 +137,7 @@ impl Risk {
     }
 
     /// What its cures change: `3 copies and min.insync.replicas=2`.
-    pub fn cure_in_words(&self) -> String {
+    pub fn cure_text(&self) -> String {
         let mut changes: Vec<String> = Vec::new();
         for change in self.cases.iter().flat_map(|case| case.cure.changes()) {
             if !changes.contains(&change) {

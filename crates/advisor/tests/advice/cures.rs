@@ -261,7 +261,7 @@ fn settings_that_need_each_other_come_with_one_restart() {
 fn the_first_retries_come_with_idempotence() {
     let report = report(&["retries=0\nenable.idempotence=false"]);
     assert_eq!(
-        risk(&report, "Few retries").cure_in_words(),
+        risk(&report, "Few retries").cure_text(),
         "retries=2147483647 and enable.idempotence=true"
     );
 }
@@ -282,7 +282,7 @@ fn a_default_of_the_brokers_is_also_set_where_it_wins_over_their_files() {
 #[test]
 fn an_interval_that_no_record_fits_into_is_raised() {
     let report = report(&["max.poll.interval.ms=10"]);
-    assert_eq!(report.risks[0].cure_in_words(), "max.poll.interval.ms=300000");
+    assert_eq!(report.risks[0].cure_text(), "max.poll.interval.ms=300000");
     assert_eq!(prove(&report, &report.risks[0]).standing, Standing::Cured);
 }
 

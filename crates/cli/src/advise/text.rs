@@ -160,7 +160,7 @@ fn risk(report: &Report, risk: &Risk, verdict: &Verdict) -> Vec<String> {
         format!("## {}", risk.rule.title),
         risk.subjects(&report.cluster, &report.state),
         format!("{} {}", risk.rule.story, verdict.text),
-        format!("The fix: {}", risk.cure_in_words()),
+        format!("The fix: {}", risk.cure_text()),
     ];
     lines.extend(steps(&risk.instructions(report, Some(verdict))));
     lines.extend(verdict.link.iter().map(|link| format!("Watch it: #{link}")));

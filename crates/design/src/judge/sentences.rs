@@ -2,7 +2,7 @@
 //! trade-off.
 
 use super::examination::fault_scenarios;
-use super::words::retry_waits_in_words;
+use super::words::retry_waits_text;
 use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
 use partitura_engine::apps::systems::ServiceWrites;
@@ -331,7 +331,7 @@ fn stream_step(group: &GroupSetup) -> String {
 
 /// Sentences that begin with "I", so that they can follow "For the mail sink,".
 fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
-    let (stream, waits) = (&application.stream, retry_waits_in_words(application));
+    let (stream, waits) = (&application.stream, retry_waits_text(application));
     let has_dlq = application.has_dead_letters() || stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();
     let (give_up, poison) = match has_dlq {
         true => ("send it to the DLQ", " A poison pill goes straight to the DLQ."),

@@ -3,7 +3,7 @@
 use super::hint::{Cause, Hint};
 use super::overload::Overload;
 use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
-use super::words::{retry_waits, retry_waits_in_words};
+use super::words::{retry_waits, retry_waits_text};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
@@ -147,7 +147,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
 
 fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     let (group, application) = (the_group(focus), &focus.group().application);
-    let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
+    let (waits, words) = (retry_waits(application), retry_waits_text(application));
     let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
     let behind = format!("the {} behind it wait", way.records());
     let is_broken = has_broken_record(focus.world());

@@ -16,7 +16,7 @@ pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {
 }
 
 /// `1 s, 5 s and 30 s`, or `6 waits of 31.5 s in all`
-pub(super) fn retry_waits_in_words(application: &ApplicationConfig) -> String {
+pub(super) fn retry_waits_text(application: &ApplicationConfig) -> String {
     match retry_waits(application).as_slice() {
         [] => "no wait".to_owned(),
         waits if waits.len() > 3 => format!("{} waits of {} in all", waits.len(), time_exact(waits.iter().sum())),

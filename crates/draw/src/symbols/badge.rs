@@ -1,6 +1,6 @@
 //! A few words in a frame.
 
-use crate::{Ink, Point, Rect, Shape, words_at};
+use crate::{Ink, Point, Rect, Shape, text_at};
 
 /// A few words in a frame of their colour: an office, a state, a symptom.
 #[derive(Debug, Clone, PartialEq)]
@@ -29,7 +29,7 @@ impl Badge {
 
     /// The width of its frame.
     pub fn width(&self) -> f64 {
-        words_at(0.0, 0.0, Self::SIZE, &self.text).strong().width() + 9.0
+        text_at(0.0, 0.0, Self::SIZE, &self.text).strong().width() + 9.0
     }
 
     /// Its frame, which begins at that point and is centred on its height.
@@ -45,7 +45,7 @@ impl Badge {
         } else {
             (Ink::Paper, self.ink)
         };
-        let label = words_at(frame.centre().x, left.y, Self::SIZE, &self.text);
+        let label = text_at(frame.centre().x, left.y, Self::SIZE, &self.text);
         [
             ground.fill().edged(self.ink, 1.2).rect(frame, 8.0),
             letters.text(label.strong().middle()),

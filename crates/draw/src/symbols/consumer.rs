@@ -1,6 +1,6 @@
 //! A consumer: a person in a ring. The ring shows how much of its time it works.
 
-use crate::{Ink, PathData, Point, Shape, around, words_at};
+use crate::{Ink, PathData, Point, Shape, around, text_at};
 use std::f64::consts::TAU;
 
 /// How a consumer is doing.
@@ -106,8 +106,7 @@ impl Consumer {
         } else {
             Ink::Text
         };
-        let number =
-            |at: Point, size: f64| Some(words_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
+        let number = |at: Point, size: f64| Some(text_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
         let mut shapes = match self.mood {
             Mood::Crashed => vec![
                 ink.stroke((0.2 * radius).max(1.5))

@@ -1,7 +1,7 @@
 //! A consumer on a card: its symbol, its name and its state, and room for the records that it has handled.
 
 use super::{Consumer, Mood, Workers, card, empty_card};
-use crate::{Ink, Point, Rect, Shape, words_at};
+use crate::{Ink, Point, Rect, Shape, text_at};
 use partitura_format::percent_rounded;
 
 /// The places on a card that fills the rectangle.
@@ -94,11 +94,11 @@ impl ConsumerCard {
         let state = |y: f64| {
             state
                 .as_ref()
-                .map(|text| words_at(right, y, 11.5, text).strong_if(ink != Ink::Ok).end())
+                .map(|text| text_at(right, y, 11.5, text).strong_if(ink != Ink::Ok).end())
         };
         if card.has_two_rows() {
             let y = rect.centre().y - 0.22 * rect.h;
-            let name = words_at(left, y, 12.0, &self.name).strong();
+            let name = text_at(left, y, 12.0, &self.name).strong();
             // The dial has the number, too.
             let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
             let has_no_records = !has_records || self.symbol.mood == Mood::Crashed;
@@ -117,7 +117,7 @@ impl ConsumerCard {
             return (shapes, right);
         }
         let text = match self.symbol.number {
-            None => Some(words_at(right, rect.centre().y, 11.5, &self.name).end()),
+            None => Some(text_at(right, rect.centre().y, 11.5, &self.name).end()),
             // The dial has a symbol in the place of the number.
             Some(number) if !matches!(self.symbol.mood, Mood::Works | Mood::Spare) => {
                 state(rect.centre().y).map(|state| {

@@ -1,6 +1,6 @@
 //! Timeouts, and the session that heartbeats keep open.
 
-use crate::{Ink, PathData, Point, Shape, words_at};
+use crate::{Ink, PathData, Point, Shape, text_at};
 
 /// A ring of which that share is left, for a timeout.
 pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
@@ -33,7 +33,7 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
     };
     let mut shapes = ring(centre, 0.87 * radius, left, ink).to_vec();
     let (pen, width) = ((0.07 * radius).max(1.2), 0.8 * radius);
-    let text = |size: f64, text: &str| words_at(centre.x, centre.y, size.max(10.0), text).strong().middle();
+    let text = |size: f64, text: &str| text_at(centre.x, centre.y, size.max(10.0), text).strong().middle();
     shapes.push(match (state, countdown) {
         (SessionState::Alive, _) => heart(centre, width),
         (SessionState::Expiring, Some(left)) => Ink::Bad.text(text(0.44 * radius, left)),

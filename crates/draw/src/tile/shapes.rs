@@ -1,7 +1,7 @@
 //! The shapes that draw a tile.
 
 use super::{RecordLook, Tile, outline, pegged};
-use crate::{Ink, Paint, PathData, Point, Rect, Shape, words_at};
+use crate::{Ink, Paint, PathData, Point, Rect, Shape, text_at};
 use partitura_format::ordinal;
 use std::collections::BTreeMap;
 
@@ -163,12 +163,12 @@ impl Tile {
             _ => {}
         }
         for Line { text, size, y } in self.lines().into_iter().flatten() {
-            shapes.push(letters.text(words_at(centre.x, y, size, text).strong().middle()));
+            shapes.push(letters.text(text_at(centre.x, y, size, text).strong().middle()));
         }
         if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
             // It is a flag beside the tile, because a number on the tile would be an offset.
             let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 24.0, 13.0);
-            let words = words_at(flag.centre().x, flag.centre().y, MIN_SIZE, ordinal(rank));
+            let words = text_at(flag.centre().x, flag.centre().y, MIN_SIZE, ordinal(rank));
             shapes.extend([
                 Ink::Text.fill().rect(flag, 4.0),
                 Ink::Paper.text(words.strong().middle()),
@@ -205,7 +205,7 @@ impl Tile {
                 shapes.extend([disc(Ink::Text), Ink::Paper.stroke(1.2).path(again)]);
             }
             RecordLook::Acquired(member) => {
-                let number = words_at(at.x, at.y, 10.0, member.to_string()).strong().middle();
+                let number = text_at(at.x, at.y, 10.0, member.to_string()).strong().middle();
                 shapes.extend([Ink::Focus.fill().circle(at, 7.0), Ink::Paper.text(number)]);
             }
             _ => {}
@@ -226,7 +226,7 @@ impl Tile {
         vec![
             Ink::Text.stroke(1.5).path(PathData::lines(&[edge, (x, at.y)])),
             Ink::Text.fill().rect(*frame, 6.0),
-            Ink::Paper.text(words_at(at.x, at.y, NAME_SIZE, text).strong().middle()),
+            Ink::Paper.text(text_at(at.x, at.y, NAME_SIZE, text).strong().middle()),
         ]
     }
 

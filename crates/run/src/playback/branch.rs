@@ -41,7 +41,7 @@ impl Playback {
             let only_in = |one: &Plan, other: &Plan| {
                 let is_own =
                     |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
-                Some(self.run().words_for(&one.actions.iter().find(is_own)?.command))
+                Some(self.run().text_for(&one.actions.iter().find(is_own)?.command))
             };
             let words = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
                 (true, Some(its), _) => format!("with “{its}”"),

@@ -42,7 +42,7 @@ impl Playback {
 
     /// Carries out an intent. If it changes the run or answers a question, it can be undone.
     pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> Answer {
-        let Some(change) = self.words_for(&intent) else {
+        let Some(change) = self.text_for(&intent) else {
             return self.carry_out(intent);
         };
         let (before, now) = (self.version(change), self.now());
@@ -166,9 +166,9 @@ impl Playback {
     }
 
     /// `None` for an intent that only looks at the run.
-    fn words_for(&self, intent: &Intent) -> Option<String> {
+    fn text_for(&self, intent: &Intent) -> Option<String> {
         let words = match intent {
-            Intent::Act(command) => return Some(self.run().words_for(command)),
+            Intent::Act(command) => return Some(self.run().text_for(command)),
             Intent::Set(setting, _) => return Some(format!("the change of {setting}")),
             Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::SEED)),
             Intent::Alike(name, _) => return Some(format!("the change of {name}")),

@@ -62,7 +62,7 @@ impl Reason {
                 return reason;
             }
         }
-        Self(why.map_or("unknown reason", epoch_words), None, "")
+        Self(why.map_or("unknown reason", epoch_text), None, "")
     }
 
     fn from(event: &Event, why: Option<EpochWhy>, trace: &Trace) -> Option<Self> {
@@ -74,7 +74,7 @@ impl Reason {
                 (Api::JoinGroup, _) if is_member(event, trace) => of(" joined again"),
                 (Api::JoinGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberJoined)) => of(" joined"),
                 (Api::LeaveGroup, _) | (Api::ConsumerGroupHeartbeat, Some(EpochWhy::MemberLeft)) => of(" left"),
-                (Api::ConsumerGroupHeartbeat, Some(why)) => Some(Self(epoch_words(why), None, "")),
+                (Api::ConsumerGroupHeartbeat, Some(why)) => Some(Self(epoch_text(why), None, "")),
                 _ => None,
             },
             _ => None,
@@ -97,7 +97,7 @@ fn is_member(join: &Event, trace: &Trace) -> bool {
     false
 }
 
-fn epoch_words(why: EpochWhy) -> &'static str {
+fn epoch_text(why: EpochWhy) -> &'static str {
     match why {
         EpochWhy::RevocationTimedOut => "revocation timed out",
         _ => why.words(),

@@ -4,7 +4,7 @@ use super::Lamp;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, text_at};
 use std::f64::consts::PI;
 
 /// The greatest distance between two lamps.
@@ -111,17 +111,17 @@ fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
         long.or(medium.or(short, width), width)
     };
     if frame.w < WIDE_FRAME {
-        let below = words_at(frame.centre().x, frame.bottom() - 8.0, 10.0, "").middle();
+        let below = text_at(frame.centre().x, frame.bottom() - 8.0, 10.0, "").middle();
         return vec![name(below, frame.w - 2.0)];
     }
     let (left, middle) = (frame.x + 52.0, frame.centre().y);
     let width = frame.right() - left;
     let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
     let top = middle - if has_three_lines { 16.0 } else { 8.0 };
-    let state = words_at(left, top + 16.0, 12.0, lamp.state()).ink(state_tone);
-    let why = has_three_lines.then(|| words_at(left, top + 32.0, 11.0, "Why?").ink(Ink::Focus));
+    let state = text_at(left, top + 16.0, 12.0, lamp.state()).ink(state_tone);
+    let why = has_three_lines.then(|| text_at(left, top + 32.0, 11.0, "Why?").ink(Ink::Focus));
     let lines = [
-        name(words_at(left, top, 10.5, ""), width),
+        name(text_at(left, top, 10.5, ""), width),
         state.strong_if(lamp.alert.is_some()).fit(width),
     ];
     lines.into_iter().chain(why).collect()

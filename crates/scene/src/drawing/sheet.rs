@@ -7,7 +7,7 @@ use crate::shown::ShownRun;
 use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_board::PartId;
-use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
+use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, text_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::playback::Playback;
@@ -256,7 +256,7 @@ impl<'r> Sheet<'r> {
     /// A sentence in place of the picture.
     pub(crate) fn nothing_to_show(&mut self, sentence: &str) {
         let centre = Point::new(self.size.0 / 2.0, self.size.1 / 2.0);
-        let label = words_at(centre.x, centre.y, self.font, sentence).middle();
+        let label = text_at(centre.x, centre.y, self.font, sentence).middle();
         self.layer("nothing", vec![Ink::Soft.text(label.fit(self.size.0 - 8.0))]);
         self.say(sentence);
     }

@@ -31,7 +31,7 @@ impl ProcessStatus {
     }
 
     /// The words for a broker in that state: `cut off, fenced`. The controller fences a broker only when it notices.
-    pub fn broker_words(self, broker: &BrokerView) -> String {
+    pub fn broker_text(self, broker: &BrokerView) -> String {
         if broker.unfenced || matches!(self, Self::Fenced | Self::Removed) {
             self.words()
         } else {

@@ -56,7 +56,7 @@ impl TimelineScene {
         let to_come = to_come.map(|action| Mark {
             at_us: action.at_us,
             kind: MarkKind::You,
-            label: run.words_for(&action.command),
+            label: run.text_for(&action.command),
             event: None,
         });
         let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();

@@ -7,7 +7,7 @@ use crate::sessions::Session;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_engine::wire::KafkaVersion;
@@ -45,10 +45,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let (space, has_pulse) = (rect.right() - pad / 2.0 - left, ring.is_some() && header >= 72.0);
     let size = (header * 0.3).min(space / 5.2).clamp(11.0, 19.0).floor();
     let [first, second] = if has_pulse { [0.27, 0.5] } else { [0.32, 0.7] }.map(|share| rect.y + header * share);
-    let name = |text: String| words_at(left, first, size, text).strong();
+    let name = |text: String| text_at(left, first, size, text).strong();
     let name = name(format!("Broker {id}")).or(name(format!("B{id}")).or(name(id.to_string()), space), space);
     shapes.push(ink.unwrap_or(Ink::Text).text(name));
-    let line = |text: &str| words_at(left, second, (size - 5.0).max(10.0), text);
+    let line = |text: &str| text_at(left, second, (size - 5.0).max(10.0), text);
     let load = broker
         .heat_permille
         .filter(|_| sheet.shown.details.has(Detail::Load) && status.runs());

@@ -7,7 +7,7 @@ use crate::process::ProcessStatus;
 use crate::real_clients::{SHORT_NAME, client_name};
 use crate::target::Target;
 use crate::worst_first::{lag_step, sort_by_cached_key};
-use partitura_draw::{Ink, Point, Rect, around, words_at};
+use partitura_draw::{Ink, Point, Rect, around, text_at};
 use partitura_engine::observe::{ConsumerView, Drain};
 use partitura_format::{compact_down, counted, grouped};
 use partitura_lesson::{Detail, ViewId};
@@ -115,7 +115,7 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
             ..cluster.grid.right
         },
     );
-    let line = |share: f64, size: f64, text: &str| words_at(head.x + 2.0, head.y + share * head.h, size, text);
+    let line = |share: f64, size: f64, text: &str| text_at(head.x + 2.0, head.y + share * head.h, size, text);
     let name = line(0.32, 13.0, &format!("Group {}", group.id)).strong();
     let mut shapes = vec![Ink::Text.text(name.or(
         line(0.32, 11.0, if head.w < 80.0 { "Group" } else { &group.id }).strong(),

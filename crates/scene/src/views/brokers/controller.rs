@@ -6,7 +6,7 @@ use crate::process::ProcessStatus;
 use crate::sessions::{Session, is_cut};
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::Micros;
 use partitura_lesson::Detail;
 
@@ -50,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
         .zip(grid.columns.last().and_then(ring_x))
     else {
         if view.active_controller.is_none() && !view.controllers.is_empty() {
-            let label = |text| words_at(grid.columns[0].x, grid.above.y + 8.0, 11.0, text).strong();
+            let label = |text| text_at(grid.columns[0].x, grid.above.y + 8.0, 11.0, text).strong();
             let label =
                 label("no active controller: no new leaders").or(label("no active controller"), 0.6 * grid.above.w);
             sheet.layer("quorum-lost", vec![Ink::Bad.text(label)]);
@@ -92,7 +92,7 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
             ("active-controller", "Controller", Ink::Text, place)
         }
     };
-    let line = |y: f64, size: f64, text: &str| words_at(rect.centre().x, rect.centre().y + y, size, text).middle();
+    let line = |y: f64, size: f64, text: &str| text_at(rect.centre().x, rect.centre().y + y, size, text).middle();
     let mut shapes = symbols::card(rect, active.is_none(), None);
     if rect.h >= 40.0 {
         shapes.extend([

@@ -3,7 +3,7 @@
 use super::Cluster;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{self, Stack};
-use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
+use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, text_at};
 use partitura_format::{counted, grouped};
 
 /// More records have no tile of their own.
@@ -19,7 +19,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let size = (rect.w / 6.0).min(rect.h / 3.0).clamp(10.0, 22.0).floor();
         if row.lost == 0 {
             if !sheet.playback.is_asking() {
-                let label = words_at(rect.centre().x, rect.centre().y, size, "0 lost").middle();
+                let label = text_at(rect.centre().x, rect.centre().y, size, "0 lost").middle();
                 sheet.layer(&id, vec![symbols::empty_card(rect), Ink::Soft.text(label)]);
             }
             continue;
@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             shapes.push(Ink::Bad.fill().path(stack.squares(count)));
         }
         let label = |text: String| {
-            words_at(rect.centre().x, stack.place(count - 1).y - 4.0 - size / 2.0, size, text)
+            text_at(rect.centre().x, stack.place(count - 1).y - 4.0 - size / 2.0, size, text)
                 .strong()
                 .middle()
         };

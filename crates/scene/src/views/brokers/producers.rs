@@ -9,7 +9,7 @@ use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Stack};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_format::grouped;
 use partitura_lesson::ViewId;
@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .map(|row| row.waiting)
         .sum();
     let size = (rect.w / 8.5).min(grid.header * 0.24).clamp(10.0, 17.0).floor();
-    let line = |y: f64, text: String| words_at(rect.centre().x, y, size, text).strong().middle();
+    let line = |y: f64, text: String| text_at(rect.centre().x, y, size, text).strong().middle();
     let name = if cluster.view.producers.len() == 1 {
         "Producer"
     } else {
@@ -102,7 +102,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     // The number of the only vessel is in the head of the column.
     if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
         let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
-        let label = words_at(
+        let label = text_at(
             rect.centre().x,
             stack.place(count - 1).y - 10.0,
             size,
@@ -173,7 +173,7 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
         })
     });
     let (lines, room) = (computation::lines(sheet.world, cluster.view, about), cluster.grid.above);
-    let label = |text: String| words_at(room.x, HASH / 2.0, 11.0, text).mono();
+    let label = |text: String| text_at(room.x, HASH / 2.0, 11.0, text).mono();
     if let [first, .., last] = &lines[..] {
         let label = label(lines.join("  ")).or(
             label(format!("{first}  {last}")).or(label(last.clone()), room.w),

@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_format::{grouped, percent_rounded};
@@ -201,13 +201,13 @@ impl Cell<'_> {
             matches!(role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
         let (word, ink, _) = if is_eligible { Role::Eligible } else { role }.row();
         let (left, right) = (crown.x + width * 0.8, face.slots.right() - 2.0);
-        let name = |x: f64, text: &str| words_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
+        let name = |x: f64, text: &str| text_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
         // Without a crown, the word may take its place.
         let is_crowded = name(left, word).width() > right - left && !role.has_crown() && role != Role::Deposed;
         let left = if is_crowded { face.slots.x } else { left };
         let fitting = [word, word.split(' ').next().unwrap_or(word)].map(|word| name(left, word));
         let name = fitting.into_iter().find(|name| name.width() <= right - left + 3.0);
-        let note = |ink, text: String| words_at(right, crown.y, (size - 3.0).max(10.0), text).ink(ink).end();
+        let note = |ink, text: String| text_at(right, crown.y, (size - 3.0).max(10.0), text).ink(ink).end();
         let load = row
             .partition
             .heat_permille
@@ -332,7 +332,7 @@ impl Cell<'_> {
         if !sheet.shown.details.has(Detail::Watermark) {
             return Vec::new();
         }
-        let name = words_at(0.0, face.slots.bottom() + 24.0, 11.0, "high watermark").middle();
+        let name = text_at(0.0, face.slots.bottom() + 24.0, 11.0, "high watermark").middle();
         let (half, y) = (name.width() / 2.0, name.at.y);
         let has_name = counts && face.below() >= 34.0 && 2.0 * half <= face.slots.w;
         let name = has_name.then(|| name.at(x.clamp(face.slots.x + half, face.slots.right() - half), y));

@@ -7,7 +7,7 @@ use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
 use crate::worst_first::{PartitionHealth, rank, sort_by_cached_key};
 use partitura_draw::symbols::{self, Badge};
-use partitura_draw::{Ink, Point, Rect, around, words_at};
+use partitura_draw::{Ink, Point, Rect, around, text_at};
 use partitura_engine::base::Offset;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::Focus;
@@ -140,13 +140,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
                 .filter(|one| one.is_fault())
                 .map(|_| Ink::Bad.fill().faded(0.1).rect(band.inset(-3.0), 9.0)),
         );
-        let label = words_at(left, name.centre().y, 17.0, format!("P{index}")).strong();
+        let label = text_at(left, name.centre().y, 17.0, format!("P{index}")).strong();
         let size = (17.0 * (width + 1.0) / label.width())
             .clamp(9.0, 17.0)
             .min(0.6 * width)
             .floor();
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
-        shapes.push(ink.text(words_at(left, name.centre().y, size, label.text).strong()));
+        shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
         // A close-up marks its partitions by drawing no others.
         sheet.target(
             Target::Partition(index),
@@ -161,7 +161,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
     }
     if cluster.view.partitions.is_empty() {
         let middle = grid.in_row(0, left, end - left).centre();
-        shapes.push(Ink::Soft.text(words_at(middle.x, middle.y, 13.0, "The topic does not exist.").middle()));
+        shapes.push(Ink::Soft.text(text_at(middle.x, middle.y, 13.0, "The topic does not exist.").middle()));
     }
     sheet.layer("rows", shapes);
     grid.summary
@@ -183,7 +183,7 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
         Some(PartitionHealth::Affected(severity, _)) => Some(severity_ink(*severity)),
         _ => None,
     };
-    let label = |count: usize| words_at(rect.x + 10.0, rect.centre().y, 11.5, parts[..count].join(" · "));
+    let label = |count: usize| text_at(rect.x + 10.0, rect.centre().y, 11.5, parts[..count].join(" · "));
     let fitting = (1..=parts.len())
         .rev()
         .map(label)

@@ -89,7 +89,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         .map(|name| format!(" in {}", rack(name)))
         .unwrap_or_default();
     let facts = [
-        status.notice().map(|_| status.broker_words(broker)),
+        status.notice().map(|_| status.broker_text(broker)),
         Some(format!(
             "leads {} of this topic",
             counted(broker.leads.into(), "partition")

@@ -4,7 +4,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Stack};
-use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
+use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, text_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::sim::{Command, Focus};
@@ -38,13 +38,13 @@ pub(super) fn purpose(sheet: &Sheet, node: NodeId) -> String {
 
 /// A text that is centred on a point, and cut to a width.
 pub(super) fn text(sheet: &mut Sheet, ink: Ink, centre: Point, width: f64, text: impl Into<String>) {
-    let label = words_at(centre.x, centre.y, sheet.font, text).middle().fit(width);
+    let label = text_at(centre.x, centre.y, sheet.font, text).middle().fit(width);
     sheet.front.push(ink.text(label));
 }
 
 /// The same in bold, for a name.
 pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Into<String>) {
-    let label = words_at(centre.x, centre.y, sheet.font + 1.0, text).middle().strong();
+    let label = text_at(centre.x, centre.y, sheet.font + 1.0, text).middle().strong();
     sheet.front.push(Ink::Text.text(label.fit(width)));
 }
 
@@ -54,7 +54,7 @@ pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: No
         return title(sheet, centre, width, name(sheet, node));
     }
     let radius = 0.62 * sheet.font;
-    let label = |text: String| words_at(0.0, centre.y, sheet.font + 1.0, text).strong();
+    let label = |text: String| text_at(0.0, centre.y, sheet.font + 1.0, text).strong();
     let label = label(name(sheet, node)).or(label(node.number().to_string()), width - 2.0 * radius - 8.0);
     let symbol = Point::new(centre.x - label.width() / 2.0 - 2.0, centre.y);
     match node {

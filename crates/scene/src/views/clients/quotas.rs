@@ -6,7 +6,7 @@ use super::parts::{
     band, card, highest_load, name, per_second, purpose, signed_name, stack, text, title, topic_ink, unread,
 };
 use crate::drawing::Sheet;
-use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
 use partitura_format::grouped;
@@ -240,7 +240,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
         } else {
             grouped(waiting)
         };
-        let label = words_at(place.right(), place.bottom() + line / 2.0 + 2.0, sheet.font, text);
+        let label = text_at(place.right(), place.bottom() + line / 2.0 + 2.0, sheet.font, text);
         sheet.front.push(Ink::Soft.text(label.end()));
     }
     let throttled = if is_throttled { " It is throttled." } else { "" };

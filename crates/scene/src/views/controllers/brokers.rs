@@ -8,7 +8,7 @@ use crate::process::ProcessStatus;
 use crate::sessions::Session;
 use crate::target::Target;
 use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, symbols, text_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_format::counted;
 
@@ -45,7 +45,7 @@ pub(super) fn draw<'r>(
         shapes.extend(log.shapes(sheet, &copy));
         shapes.extend(replica(sheet, view, partition, broker, replica_place(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
-        let (name, state) = (view.broker_ids.of(id), status.broker_words(broker));
+        let (name, state) = (view.broker_ids.of(id), status.broker_text(broker));
         let role = match partition.leader {
             Some(leader) if leader == id => "leads",
             _ if partition.isr.contains(&id) => "is in the ISR of",
@@ -99,11 +99,11 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
     let has_room = room.h >= 22.0 && room.right() - start >= 4.0 * size;
     let state = status.notice().filter(|_| has_room);
-    let line = |down: f64, text: String| words_at(start, centre.y + down * size, size, text);
+    let line = |down: f64, text: String| text_at(start, centre.y + down * size, size, text);
     let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, room.right() - start);
     let name = line(up, format!("Broker {id}")).strong();
     shapes.push(Ink::Text.text(name.or(line(up, format!("B{id}")).strong(), width)));
-    let state = state.map(|word| line(0.55, status.broker_words(broker)).or(line(0.55, word), width));
+    let state = state.map(|word| line(0.55, status.broker_text(broker)).or(line(0.55, word), width));
     shapes.extend(state.map(|label| if status.runs() { Ink::Warn } else { Ink::Bad }.text(label)));
     shapes
 }

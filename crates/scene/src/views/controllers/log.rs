@@ -2,7 +2,7 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::crown_outline;
-use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, words_at};
+use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
 
@@ -134,7 +134,7 @@ fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64),
         _ => "set".to_owned(),
     };
     let size = (rect.h * 0.4).clamp(10.0, 14.0);
-    let label = words_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
+    let label = text_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
     shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= 13.0).then(|| symbol.text(label)));
     shapes
 }

@@ -7,7 +7,7 @@ use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
 use crate::target::Target;
 use partitura_draw::symbols::{Rule, card, cross_symbol, crown};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ClusterView, ControllerView};
 use partitura_engine::wire::QuorumRole;
@@ -135,7 +135,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let (centre, crown) = crown_place(rect);
     let left = centre.x + crown * 0.65;
     let (width, size) = (rect.right() - 5.0 - left, sheet.font.min(rect.h * 0.2).max(10.0));
-    let line = |down: f64, text: &str| words_at(left, centre.y + down * size, size, text);
+    let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
     let name = line(-0.55, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
     let short = match status.runs() {

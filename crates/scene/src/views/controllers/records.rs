@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{Consumer, Mood, Stack, card, cross_symbol};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_format::{counted, grouped};
@@ -77,7 +77,7 @@ fn client(
     symptom: Option<Severity>,
 ) -> (Vec<Shape>, (Point, f64), Rect) {
     let size = sheet.font.min(rect.w / 6.0).max(10.0);
-    let name = |text: &str| words_at(rect.centre().x, rect.y + size, size, text).strong().middle();
+    let name = |text: &str| text_at(rect.centre().x, rect.y + size, size, text).strong().middle();
     let mut shapes = card(rect, false, symptom.map(severity_ink));
     shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
     let radius = (0.13 * rect.h).min(0.22 * rect.w).min(18.0);
@@ -99,7 +99,7 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         let stack = Stack::with_side(room, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
         let pile = stack.squares((waiting * stack.capacity()).div_ceil(full));
-        let line = |text: String| words_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
+        let line = |text: String| text_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
         let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
     }

@@ -2,7 +2,7 @@
 
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Rule, crown};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, text_at};
 use std::f64::consts::PI;
 
 const WORDS: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \
@@ -11,7 +11,7 @@ const WORDS: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system 
 pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
     let is_upright = room.h > room.w;
     let (size, pad) = (sheet.font - 1.0, if is_upright { 10.0 } else { 5.0 });
-    let line = |down: f64, text: &str| words_at(room.centre().x, room.y + down * size, size, text).middle();
+    let line = |down: f64, text: &str| text_at(room.centre().x, room.y + down * size, size, text).middle();
     let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(room, 14.0)];
     let head = if is_upright {
         shapes.push(Ink::Soft.text(line(1.2, "Before Kafka 4.0").strong()));
@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
 
 /// A frame with a name, and the room below the name.
 fn system(rect: Rect, name: &str, size: f64) -> ([Shape; 2], Rect) {
-    let label = words_at(rect.centre().x, rect.y + size, size, name).strong().middle();
+    let label = text_at(rect.centre().x, rect.y + size, size, name).strong().middle();
     let room = Rect::new(
         rect.x + 5.0,
         rect.y + 1.8 * size,
@@ -145,6 +145,6 @@ fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
             .fill()
             .edged(Ink::Edge, 3.0)
             .circle(centre, (gap * 0.36).clamp(17.0, 24.0)),
-        Ink::Soft.text(words_at(centre.x, centre.y, 11.0, "18 s").strong().middle()),
+        Ink::Soft.text(text_at(centre.x, centre.y, 11.0, "18 s").strong().middle()),
     ]
 }

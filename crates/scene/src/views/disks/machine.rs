@@ -190,7 +190,7 @@ impl Machine {
             broker: broker.id,
             name: format!("Broker {}", shown.view.broker_ids.of(broker.id)),
             status,
-            state: status.broker_words(broker),
+            state: status.broker_text(broker),
             level,
             way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
             places,

@@ -12,7 +12,7 @@ use crate::symptom_marks::SymptomMark;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Rule};
 use partitura_draw::{
-    Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, words_at,
+    Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, text_at,
 };
 use partitura_format::grouped;
 
@@ -27,7 +27,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     sheet.grow_to(scene.size.1);
     sheet.say(scene.description());
     for rack in &scene.racks {
-        let name = words_at(rack.rect.centre().x, rack.rect.bottom() - 9.0, 12.0, &rack.name).middle();
+        let name = text_at(rack.rect.centre().x, rack.rect.bottom() - 9.0, 12.0, &rack.name).middle();
         sheet.back.extend([
             Ink::Edge.stroke(2.0).rect(rack.rect, 6.0),
             Ink::Soft.text(name.fit(rack.rect.w)),
@@ -52,7 +52,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         .lamps
         .iter()
         .for_each(|(all, room)| lamps::draw(sheet, all, &scene.machines, *room));
-    let legend = words_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
+    let legend = text_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
     sheet.front.push(Ink::Faint.text(legend.fit(scene.size.0)));
     sheet.symptom_badge(
         SymptomMark::from_worst(&sheet.shown.marked_symptoms()),
@@ -97,13 +97,13 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
         0.26 * rect.h,
         Ink::Soft,
     ));
-    shapes.push(Ink::Text.text(words_at(
+    shapes.push(Ink::Text.text(text_at(
         rect.x + 0.8 * rect.h,
         y,
         12.0,
         format!("{} acknowledged", grouped(receipts.acknowledged)),
     )));
-    let lost = words_at(rect.right() - 10.0, y, 12.0, format!("{} lost", grouped(receipts.lost)))
+    let lost = text_at(rect.right() - 10.0, y, 12.0, format!("{} lost", grouped(receipts.lost)))
         .strong()
         .end();
     shapes.extend((receipts.lost > 0).then(|| Ink::Bad.text(lost)));
@@ -210,9 +210,9 @@ fn head(machine: &Machine) -> Vec<Shape> {
         .status
         .notice()
         .or(used)
-        .map(|text| words_at(right, at.y, 11.0, text).end().fit(right - at.x - 28.0));
+        .map(|text| text_at(right, at.y, 11.0, text).end().fit(right - at.x - 28.0));
     let room = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
-    let name = words_at(at.x + 8.0, at.y, 13.0, &machine.name).strong();
+    let name = text_at(at.x + 8.0, at.y, 13.0, &machine.name).strong();
     shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), room)));
     shapes.extend(notice.map(|notice| ink.text(notice)));
     shapes
@@ -243,8 +243,8 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         (0.32 * gap).min(12.0),
     );
     if machine.places.frame.w >= NARROW {
-        shapes.push(Ink::Soft.text(words_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
-        shapes.push(Ink::Soft.text(words_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
+        shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
+        shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
     }
     let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::metric(at, size, &ARROW).closed());
     match machine.way_to_disk {
@@ -255,7 +255,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         ),
         Some(WayToDisk::Flushed) => shapes.extend([
             arrow(Ink::Ok, 1.1 * radius),
-            Ink::Ok.text(words_at(at.x + 1.3 * radius, at.y, 11.0, "fsync").strong()),
+            Ink::Ok.text(text_at(at.x + 1.3 * radius, at.y, 11.0, "fsync").strong()),
         ]),
         None => {}
     }
@@ -272,7 +272,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
             }
             Stratum::Deleted => {
                 shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*place, 0.0));
-                let name = words_at(x, place.centre().y, 12.0, "deleted").middle();
+                let name = text_at(x, place.centre().y, 12.0, "deleted").middle();
                 shapes.extend((is_alone && place.h >= 24.0).then(|| Ink::Text.text(name)));
             }
         }
@@ -306,7 +306,7 @@ fn lane(lane: &ReplicaLane) -> Vec<Shape> {
     }
     if has_both || (!leads && rect.w >= 20.0) {
         let name = lane.partition.map_or("…".to_owned(), |index| format!("P{index}"));
-        shapes.push(Ink::Soft.text(words_at(if leads { x + 9.0 } else { x }, y, 11.0, name).middle()));
+        shapes.push(Ink::Soft.text(text_at(if leads { x + 9.0 } else { x }, y, 11.0, name).middle()));
     }
     shapes
 }

@@ -2,7 +2,7 @@
 
 use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
 use super::record::{FlowRecord, FlowRecordId, Station};
-use crate::rates::rate_words;
+use crate::rates::rate_text;
 use partitura_draw::RecordLook;
 use partitura_format::{counted, grouped, percent_rounded, time_exact};
 
@@ -30,7 +30,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
         sentences.push(format!(
             "The busiest key is {}: {} go to {to}.",
             source.name,
-            rate_words(rate(&source))
+            rate_text(rate(&source))
         ));
     }
     for typed in &model.typed {
@@ -63,7 +63,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
         },
     );
     let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
-    sentences.extend(side_lanes.map(|lane| side_lane_words(lane) + "."));
+    sentences.extend(side_lanes.map(|lane| side_lane_text(lane) + "."));
     match &model.tail {
         Some(Tail::Sum(sum)) if sum.sent.is_some() => {
             let counts = counted(sum.counts.len() as u64, "consumer");
@@ -109,12 +109,12 @@ fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
     }
 }
 
-pub(super) fn lane_words(lane: &FlowLane, per_s: f64) -> String {
+pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
     let most = if lane.partition.is_none() { "at most " } else { "" };
     let mut words = format!(
         "{}: {} come, {most}{} waiting",
         lane_name(lane),
-        rate_words(per_s),
+        rate_text(per_s),
         grouped(lane.waiting)
     );
     match lane.uncommitted {
@@ -128,7 +128,7 @@ pub(super) fn lane_words(lane: &FlowLane, per_s: f64) -> String {
     words
 }
 
-pub(super) fn consumer_words(consumer: &FlowConsumer, model: &FlowModel) -> String {
+pub(super) fn consumer_text(consumer: &FlowConsumer, model: &FlowModel) -> String {
     let links = model.links.iter().filter(|link| Some(link.node) == consumer.node);
     let lanes: Vec<String> = links.map(|link| format!("P{}", link.partition)).collect();
     let mut parts: Vec<String> = consumer.notice.iter().cloned().collect();
@@ -146,7 +146,7 @@ pub(super) fn consumer_words(consumer: &FlowConsumer, model: &FlowModel) -> Stri
     format!("{}: {}", consumer.name, parts.join(", "))
 }
 
-pub(super) fn side_lane_words(lane: &SideLane) -> String {
+pub(super) fn side_lane_text(lane: &SideLane) -> String {
     match lane.tier {
         Some((_, delay_us)) => format!(
             "{} holds {} for {} each",
@@ -158,7 +158,7 @@ pub(super) fn side_lane_words(lane: &SideLane) -> String {
     }
 }
 
-pub(super) fn station_words(record: &FlowRecord) -> String {
+pub(super) fn station_text(record: &FlowRecord) -> String {
     let partition = record.partition;
     match (record.station, record.look) {
         (Station::Source | Station::Producer, _) => format!("on its way to P{partition}"),

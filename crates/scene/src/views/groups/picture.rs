@@ -7,7 +7,7 @@ use crate::drawing::{Click, LegendEntry, SAMPLE, Sheet};
 use crate::process::history::member_state;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Consumer, Mood};
-use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_format::counted;
 
@@ -21,7 +21,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     sheet.grow_to(chart.height);
     let upright = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
     for (x, moment) in &chart.ticks {
-        let label = words_at(*x, chart.bottom + 10.0, 11.0, moment).middle();
+        let label = text_at(*x, chart.bottom + 10.0, 11.0, moment).middle();
         sheet
             .back
             .extend([Ink::Line.stroke(1.0).path(upright(*x)), Ink::Faint.text(label)]);
@@ -29,7 +29,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     chart.bands.iter().for_each(|band| draw_band(sheet, &chart, band));
     chart.lanes.iter().for_each(|lane| draw_lane(sheet, &chart, lane));
     if chart.lanes.is_empty() {
-        let label = words_at(
+        let label = text_at(
             chart.axis.x0 + 8.0,
             chart.top + 18.0,
             11.0,
@@ -58,8 +58,8 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
         let height = ROW * f64::from(label.row + 1);
         let frame = Rect::new(label.x, chart.top - 6.0 - height, label.w, height);
         let line = |y: f64, text: &str| match label.is_left {
-            true => words_at(frame.right() - 6.0, frame.y + y, 10.5, text).end(),
-            false => words_at(frame.x + 6.0, frame.y + y, 10.5, text),
+            true => text_at(frame.right() - 6.0, frame.y + y, 10.5, text).end(),
+            false => text_at(frame.x + 6.0, frame.y + y, 10.5, text),
         };
         let x = if label.is_left { frame.right() } else { frame.x };
         sheet.front.extend([
@@ -119,11 +119,9 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         .chain(symptom.map(|mark| &mark.sentence));
     let said = Vec::from_iter(said.map(String::as_str)).join(", ");
     let (Some(number), Some(does)) = (lane.consumer, lane.does) else {
-        let label = words_at(rect.x, rect.centre().y, 12.0, &lane.title)
-            .strong()
-            .fit(rect.w);
+        let label = text_at(rect.x, rect.centre().y, 12.0, &lane.title).strong().fit(rect.w);
         let right = label.bounds().right() + 4.0;
-        let note = symptom.map(|mark| words_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
+        let note = symptom.map(|mark| text_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
         sheet.thing(id, rect, said, Click::NOTHING);
         return [label]
             .into_iter()
@@ -152,7 +150,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         symbol.ink()
     };
     let line =
-        |(note, place): (&String, u8)| words_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(place), 10.0, note);
+        |(note, place): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(place), 10.0, note);
     shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
     sheet.target(Target::Consumer(number), rect);
     sheet.thing(id, rect, said, Click::on(Target::Consumer(number)));
@@ -179,7 +177,7 @@ fn state(rect: Rect, does: MemberDoes) -> Shape {
 fn bar(bar: &Bar) -> Vec<Shape> {
     let rect = Rect::new(bar.x, bar.y, bar.w.max(0.75), bar.h);
     let mut shapes = owned(rect, Colour::from_rank(bar.ink.into()), bar.end);
-    let label = |text| Ink::OnKey.text(words_at(rect.x + 4.0, rect.centre().y, 10.5, text).strong());
+    let label = |text| Ink::OnKey.text(text_at(rect.x + 4.0, rect.centre().y, 10.5, text).strong());
     shapes.extend(bar.label.iter().map(label));
     shapes
 }
@@ -206,7 +204,7 @@ fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
 
 fn gap(gap: &Gap) -> Vec<Shape> {
     let rect = Rect::new(gap.x, gap.y + 0.5, gap.w, gap.h - 1.0);
-    let label = |text| Ink::Warn.text(words_at(rect.centre().x, rect.centre().y, 10.5, text).middle());
+    let label = |text| Ink::Warn.text(text_at(rect.centre().x, rect.centre().y, 10.5, text).middle());
     no_owner(rect).into_iter().chain(gap.label.iter().map(label)).collect()
 }
 

@@ -4,7 +4,7 @@ use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{cross_symbol, tick_symbol};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
 use partitura_format::{compact_down, grouped};
@@ -105,7 +105,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
         shapes.extend(tick_symbol(symbol, radius));
     }
     let ink = if is_quiet { Ink::Soft } else { Ink::Text };
-    let name = words_at(one.x - 6.0, y, size, palette.text(placed.key)).strong_if(!is_quiet);
+    let name = text_at(one.x - 6.0, y, size, palette.text(placed.key)).strong_if(!is_quiet);
     shapes.push(ink.text(name.end().fit(one.x - line.x - 6.0)));
     let x = bars.part(line, 0, if is_quiet { count } else { total }).right() + 5.0;
     let whole = if is_part && !is_quiet {
@@ -113,7 +113,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
     } else {
         count.to_string()
     };
-    let number = |text: String| words_at(x, y, size, text).strong_if(!is_quiet);
+    let number = |text: String| text_at(x, y, size, text).strong_if(!is_quiet);
     shapes.push(ink.text(number(whole).or(number(compact_down(count)), symbol.x - radius - x)));
     shapes
 }

@@ -5,7 +5,7 @@ use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{cross_symbol, tick_symbol};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, symbols, text_at};
 use partitura_engine::base::KeyId;
 use partitura_lesson::IntendedSymptom;
 
@@ -84,7 +84,7 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
             (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0),
             knob.x + radius + 2.0,
         );
-        let label = words_at((left + row.right()) / 2.0, knob.y, size, text);
+        let label = text_at((left + row.right()) / 2.0, knob.y, size, text);
         label.strong().middle().fit(row.right() - left)
     };
     let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));

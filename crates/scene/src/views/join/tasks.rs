@@ -7,7 +7,7 @@ use super::{Scene, counts, rows};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{Consumer, Mood, card};
-use partitura_draw::{Ink, Point, Rect, symbols, words_at};
+use partitura_draw::{Ink, Point, Rect, symbols, text_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::consumer::Protocol;
@@ -133,13 +133,11 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let (mood, radius) = (task.consumer.map_or(Mood::Spare, |_| Mood::Works), 0.56 * font);
     shapes.extend(Consumer::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
     let left = 13.0 + 2.0 * radius;
-    let title = words_at(rect.x + left, y, font, &name)
-        .strong()
-        .fit(rect.w - left - 6.0);
+    let title = text_at(rect.x + left, y, font, &name).strong().fit(rect.w - left - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
     let drawn = task.lines.iter().filter(|line| line.kind < LineKind::Miss).count();
     if drawn < task.keys {
-        let more = words_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
+        let more = text_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
         shapes.push(Ink::Soft.text(more.fit(rect.w - left - 16.0 - title.width())));
     }
     shapes.push(Ink::Text.text(title));

@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
 use partitura_draw::symbols::{card, lane};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, text_at, words};
 use partitura_engine::sim::Focus;
 use partitura_format::counted;
 use tiny_sort::stable::sort_by_key;
@@ -95,7 +95,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
         };
         shapes.extend(lane(rect, None));
         let size = sheet.font.min(13.0);
-        let label = words_at(rect.x + 6.0, rect.y + 3.0 + size / 2.0, size, format!("P{index}"));
+        let label = text_at(rect.x + 6.0, rect.y + 3.0 + size / 2.0, size, format!("P{index}"));
         shapes.push(Ink::Text.text(label.strong()));
         if topic.topic == sheet.world.topic {
             sheet.target(Target::Partition(index), rect);

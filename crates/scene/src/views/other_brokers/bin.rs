@@ -4,7 +4,7 @@ use super::consumers::{Deliveries, OtherSide};
 use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, symbols, text_at};
 use partitura_format::counted;
 use partitura_run::projections::other_brokers::ProcessedMessage;
 
@@ -152,7 +152,7 @@ impl Bin {
             shapes.push(Ink::Bad.stroke(0.1 * unit).path(equals));
         }
         if frame.bottom() + 1.3 * sheet.font < row.panel.bottom() {
-            let label = words_at(x, frame.bottom() + 0.7 * sheet.font, sheet.font, "twice");
+            let label = text_at(x, frame.bottom() + 0.7 * sheet.font, sheet.font, "twice");
             shapes.push(Ink::Bad.text(label.strong().middle()));
         }
         let count = side.model.metrics().repeated();

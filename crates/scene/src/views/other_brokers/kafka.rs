@@ -9,7 +9,7 @@ use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::worst_first::{rank, sort_by_cached_key};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
@@ -170,7 +170,7 @@ impl<'r> Lane<'r> {
         let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
         ground.extend(symbols::lane(rect, None));
         if !sheet.is_narrow() {
-            let name = words_at(
+            let name = text_at(
                 rect.x + 1.35 * sheet.font,
                 rect.centre().y,
                 sheet.font,

@@ -8,7 +8,7 @@ use super::{producer, stack};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{card, cylinder, ring, tick_symbol};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, symbols, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, symbols, text_at};
 use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
 use partitura_format::{counted, seconds_down};
@@ -175,7 +175,7 @@ impl Cluster {
         }
         let (size, name) = (
             (0.58 * rect.h).min(0.26 * rect.w),
-            words_at(0.0, 0.0, sheet.font, "broker"),
+            text_at(0.0, 0.0, sheet.font, "broker"),
         );
         let has_name = rect.w > size + name.width() + 0.4 * rect.h;
         let centre = Point::new(
@@ -224,7 +224,7 @@ impl Cluster {
         let (mut shapes, inside) = cylinder(self.bookkeeper, false);
         let (lid, name) = (
             inside.y - self.bookkeeper.y,
-            words_at(0.0, 0.0, sheet.font, "BookKeeper").middle(),
+            text_at(0.0, 0.0, sheet.font, "BookKeeper").middle(),
         );
         if lid >= 1.25 * sheet.font {
             let y = self.bookkeeper.y + lid / 2.0 + 0.36 * sheet.font;

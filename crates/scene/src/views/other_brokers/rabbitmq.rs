@@ -6,7 +6,7 @@ use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::Worker;
 use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::apps::systems::{OtherConsumer, RabbitMqQueueType};
 use partitura_engine::base::KeyId;
 use partitura_format::counted;
@@ -114,7 +114,7 @@ impl Broker {
         shapes.extend(icons::exchange(self.exchange));
         if !sheet.is_narrow() {
             let (x, y) = (self.exchange.centre().x, self.exchange.bottom() + 0.7 * sheet.font);
-            let name = words_at(x, y, sheet.font, "exchange").middle();
+            let name = text_at(x, y, sheet.font, "exchange").middle();
             shapes.push(Ink::Soft.text(name.at(x.max(row.panel.x + 2.6 * sheet.font), y + 0.36 * sheet.font)));
         }
         shapes.extend(self.shortcut_shapes(sheet, row, side).into_iter().flatten());

@@ -2,7 +2,7 @@
 
 use super::producer;
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
 use partitura_run::projections::traffic::RecordId;
@@ -165,9 +165,9 @@ impl Row {
 
 /// A name, and a note behind it.
 pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Shape; 2] {
-    let name = words_at(start.x, start.y, 1.12 * sheet.font, name).strong();
+    let name = text_at(start.x, start.y, 1.12 * sheet.font, name).strong();
     let indent = name.width() + sheet.font;
-    let note = words_at(start.x + indent, start.y, sheet.font, note).fit(width - indent);
+    let note = text_at(start.x + indent, start.y, sheet.font, note).fit(width - indent);
     [Ink::Text.text(name), Ink::Soft.text(note)]
 }
 

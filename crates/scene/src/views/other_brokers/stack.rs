@@ -4,7 +4,7 @@ use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Stack, cross_symbol};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, text_at};
 use partitura_engine::base::Micros;
 use partitura_format::counted;
 
@@ -76,7 +76,7 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
         Ink::Soft.stroke(1.5).path(arrow),
         Ink::Cell.fill().edged(Ink::Soft, 1.5).rect(rect, 6.0),
     ];
-    let name = words_at(rect.x - 6.0, rect.centre().y, sheet.font, "dead letters").end();
+    let name = text_at(rect.x - 6.0, rect.centre().y, sheet.font, "dead letters").end();
     shapes.extend((name.width() + 2.4 * row.unit < rect.x - row.body.x).then(|| Ink::Soft.text(name)));
     row.layer(sheet, "dead", shapes);
     let room = Rect::new(rect.x + 4.0, rect.y + 1.0, rect.w - 0.3 * row.unit - 4.0, rect.h - 2.0);

@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{card, plug};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
 use partitura_format::grouped;
@@ -23,7 +23,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let clear = (0.2 * middle.w).min((middle.w - 52.0) / 2.0).max(3.0);
     let rect = Rect::new(middle.x + clear, top, middle.w - 2.0 * clear, middle.bottom() - top);
     let mut shapes = card(rect, is_down, None);
-    let name = words_at(rect.centre().x, rect.y + 0.9 * font, font, "Connect")
+    let name = text_at(rect.centre().x, rect.y + 0.9 * font, font, "Connect")
         .strong()
         .middle();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     // It stands outside the card, because it outlasts the process.
     let foot = Point::new(middle.x + (0.3 * clear).min(clear - 0.6 * size), stored);
     shapes.extend(flag(layout.log_x(), foot, size));
-    let label = words_at(rect.x + 4.0, stored, (font - 2.0).max(10.0), "stored");
+    let label = text_at(rect.x + 4.0, stored, (font - 2.0).max(10.0), "stored");
     let place = label.bounds();
     if place.right() < rect.x + 0.55 * rect.w && place.y > rect.y + 1.7 * font && rect.contains(&place) {
         shapes.push(Ink::Ok.text(label));

@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{card, cross_symbol};
-use partitura_draw::{Ink, PathData, Point, Shape, between, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Shape, between, symbols, text_at};
 use partitura_engine::base::{ServiceWrites, System};
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             shapes.extend(cross_symbol(at, 1.2 * radius, Ink::Bad));
         } else if ways.len() > 1 {
             shapes.push(Ink::Panel.fill().edged(Ink::Soft, 1.5).circle(at, radius));
-            shapes.push(Ink::Text.text(words_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
+            shapes.push(Ink::Text.text(text_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
         }
     }
     let (rect, at) = (layout.service, layout.service.centre());
@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         if is_down { Ink::Bad } else { Ink::Text },
         (0.5 * rect.h).min(0.17 * rect.w),
     );
-    let name = words_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
+    let name = text_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
         .strong()
         .middle();
     shapes.extend(symbols::machines(

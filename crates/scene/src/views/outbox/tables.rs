@@ -7,14 +7,14 @@ use super::topic::hole;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::cylinder;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at, words};
 use partitura_engine::base::System;
 use partitura_format::counted;
 
 pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, font, is_down) = (layout.database, sheet.font, model.is_down(System::Database));
     let (mut shapes, side) = cylinder(rect, is_down);
-    let name = words_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
+    let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
     shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
     let heading = |x: f64, name: &str| words(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
     let tables = [(false, &*model.topic.topic().name), (true, "outbox")];

@@ -5,7 +5,7 @@ use super::line::{Gap, Line, Place};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Consumer, Mood, card, cross_symbol, lane};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
 use partitura_format::counted;
@@ -15,7 +15,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let head = |rect: Rect, name: &str| {
         let (x, y) = (rect.centre().x, rect.y + 1.9 * font);
         let height = (layout.top - y - 4.0).min(1.6 * font);
-        let name = words_at(x, rect.y + font, font, name).strong().middle();
+        let name = text_at(x, rect.y + font, font, name).strong().middle();
         (
             Ink::Text.text(name.fit(rect.w + 4.0)),
             Rect::new(x - 0.7 * height, y, 1.4 * height, height),

@@ -1,7 +1,7 @@
 //! The small pictures that say what a part of a region is.
 
 use partitura_draw::symbols::{Consumer, Mood, card};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 /// A kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
         }
     }
     let x = centre.x + 1.5 * radius;
-    shapes.push(ink.text(words_at(x, centre.y, font, name).fit(rect.right() - x)));
+    shapes.push(ink.text(text_at(x, centre.y, font, name).fit(rect.right() - x)));
     shapes
 }
 

@@ -67,7 +67,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         Some((
             "repeated",
             DeliveryOutcome::ProcessedTwice.words(),
-            again_words(repeated, ignored),
+            again_text(repeated, ignored),
             repeated + ignored,
         )),
         Some(("skipped", "skipped", "never processed".to_owned(), skipped)),
@@ -76,7 +76,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
     costs.into_iter().flatten().map(cost).collect()
 }
 
-fn again_words(repeated: u64, ignored: u64) -> String {
+fn again_text(repeated: u64, ignored: u64) -> String {
     match (repeated, ignored) {
         (0, 0) => "after a crash, or a rebalance".to_owned(),
         (0, _) => "all ignored by the database".to_owned(),

@@ -1,6 +1,6 @@
 //! One record through all its topics.
 
-use super::standing::failure_words;
+use super::standing::failure_text;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
@@ -142,12 +142,12 @@ fn line(step: &JourneyStep) -> RecordEvent {
     let mut about = "";
     let (mut what, error, tone) = match step.what {
         JourneyWhat::Failed { attempt, why } => {
-            about = failure_words(why);
+            about = failure_text(why);
             (format!("attempt {attempt} failed:"), Some(why.name()), "bad")
         }
         JourneyWhat::Crashed => ("was killed by this record".to_owned(), None, "bad"),
         JourneyWhat::SentOn { to, due_us, .. } => {
-            let wait = delay_words(due_us.saturating_sub(step.at_us));
+            let wait = delay_text(due_us.saturating_sub(step.at_us));
             let what = match to {
                 Destination::Main | Destination::Output(_) => "sent back by hand".to_owned(),
                 Destination::Tier(tier) => format!("sent to retry topic {tier}{wait}"),
@@ -180,7 +180,7 @@ fn line(step: &JourneyStep) -> RecordEvent {
     }
 }
 
-fn delay_words(us: Micros) -> String {
+fn delay_text(us: Micros) -> String {
     if us == 0 {
         String::new()
     } else {

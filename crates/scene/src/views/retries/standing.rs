@@ -116,7 +116,7 @@ pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
 }
 
 /// What a kind of failure means for the record, as a part of a sentence.
-pub fn failure_words(why: FailureWhy) -> &'static str {
+pub fn failure_text(why: FailureWhy) -> &'static str {
     match why {
         FailureWhy::Poison => "it fails at every attempt",
         FailureWhy::Transient => "another attempt may succeed",

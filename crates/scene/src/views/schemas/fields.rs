@@ -2,7 +2,7 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::cross_symbol;
-use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, words_at};
+use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, text_at};
 use partitura_engine::wire::{Schema, SchemaField};
 use partitura_run::projections::traffic::RecordId;
 
@@ -123,7 +123,7 @@ impl Slots {
     ) -> Vec<Shape> {
         let size = font.min(self.pitch() / 1.3);
         let name = |field: &SchemaField| {
-            let label = |text: String| words_at(x, self.top + self.peg_of(*field).below, size, text);
+            let label = |text: String| text_at(x, self.top + self.peg_of(*field).below, size, text);
             let default = if field.has_default { " = default" } else { "" };
             let is_misfit = writer.is_some_and(|writer| !field.is_resolved_by(writer));
             let [long, short] = [default, ""].map(|more| label(format!("{}{more}", field.name)).strong_if(is_misfit));

@@ -10,7 +10,7 @@ use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use partitura_draw::symbols::{Consumer, Mood, card, lane, tick_symbol};
-use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::{counted, grouped};
 use partitura_run::symptom::Severity;
 
@@ -32,13 +32,13 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
     let mut shapes = lane(rect, reader.symptom().map(severity_ink));
-    let title = words_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
+    let title = text_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
     if let Some(halt) = reader.halt {
         let count = format!("{} waiting", grouped(reader.backlog));
         shapes.push(
             halt.ink().text(
-                words_at(rect.right() - 6.0, rect.bottom() + font, font, count)
+                text_at(rect.right() - 6.0, rect.bottom() + font, font, count)
                     .strong()
                     .end(),
             ),
@@ -56,7 +56,7 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (mood, radius) = (reader.consumer.map_or(Mood::Crashed, |_| Mood::Works), 0.62 * font);
     let centre = Point::new(rect.x + layout.padding + radius, y + 1.0);
     shapes.extend(Consumer::new(mood).shapes(centre, radius));
-    let title = words_at(centre.x + radius + 4.0, y, font + 1.0, name).strong();
+    let title = text_at(centre.x + radius + 4.0, y, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 2.6 * font - 2.0 * radius)));
     let stuck = reader.waiting.first().filter(|_| reader.halt == Some(Halt::Misfit));
     let writer = stuck.map(|(_, schema)| *schema);

@@ -8,7 +8,7 @@ use super::model::{Halt, Model};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::{card, cross_symbol, tick_symbol};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::wire::Schema;
 use partitura_format::counted;
@@ -24,9 +24,9 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         rect.y + 0.55 * layout.title,
         model.topic.setup().systems.compatibility.name(),
     );
-    let name = words_at(rect.x + layout.padding + 2.0, y, font + 1.0, "Schema registry").strong();
+    let name = text_at(rect.x + layout.padding + 2.0, y, font + 1.0, "Schema registry").strong();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
-    shapes.push(Ink::Soft.text(words_at(rect.right() - 18.0, y, font, level).end()));
+    shapes.push(Ink::Soft.text(text_at(rect.right() - 18.0, y, font, level).end()));
     let top = rect.y + layout.title + 2.0;
     let height = rect.bottom() - top - 1.6 * font;
     let zone = |from: f64, to: f64| Rect::new(rect.x + from * rect.w, top, (to - from) * rect.w, height);
@@ -71,7 +71,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     shapes.extend(slots.names(reader, (x, zone.right() + 6.0 - x), font, Some(writer)));
     let [record, sockets] = if reader == new { ["old", "new"] } else { ["new", "old"] };
     let text = format!("{record} record → {sockets} reader");
-    let caption = |x: f64| words_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), &text);
+    let caption = |x: f64| text_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), &text);
     let x = (edge - caption(0.0).width() / 2.0).max(zone.x - 4.0);
     shapes.push(Ink::Soft.text(caption(x)));
     shapes
@@ -100,7 +100,7 @@ fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     for (id, schema) in (1..).zip(model.versions) {
         let x = zone.x + (f64::from(id) - 0.5) * pitch;
         shapes.push(slots.piece(*schema, x - slots.width() / 2.0 + slots.body, Ink::Edge));
-        let label = |text: String| words_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), text).middle();
+        let label = |text: String| text_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), text).middle();
         shapes.push(Ink::Soft.text(label(format!("schema {id}")).or(label(format!("#{id}")), pitch)));
     }
     shapes
@@ -154,7 +154,7 @@ pub(super) fn cache(tray: Rect, known: &[(u8, Schema)], is_needed: bool, font: f
         (true, false) => Ink::Edge.stroke(1.0).dashed(),
         (false, _) => Ink::Cell.fill(),
     };
-    let name = words_at(tray.x + 5.0, tray.centre().y, (font - 2.0).max(10.0), "cache");
+    let name = text_at(tray.x + 5.0, tray.centre().y, (font - 2.0).max(10.0), "cache");
     let left = name.bounds().right() + 4.0;
     let mut shapes = vec![paint.rect(tray, 6.0), Ink::Soft.text(name)];
     let pitch = (tray.right() - left) / known.len().max(3) as f64;

@@ -8,14 +8,14 @@ use super::registry::cache;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::card;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at};
 use partitura_engine::base::System;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, slots, writer, font) = (layout.service, &layout.slots, &model.writer, sheet.font);
     let (is_down, left) = (model.is_down(System::Service), rect.x + layout.padding + 2.0);
     let mut shapes = card(rect, is_down, None);
-    let name = words_at(left, rect.y + 0.55 * layout.title, font + 1.0, "Service").strong();
+    let name = text_at(left, rect.y + 0.55 * layout.title, font + 1.0, "Service").strong();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
     let symbol = Point::new(rect.right() - layout.padding - 0.7 * font, rect.y + 0.55 * layout.title);
     shapes.extend(symbols::producer(symbol, 0.62 * font, Ink::Soft));
@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     // The bin takes the place of the gate's name.
     if writer.unsent.is_empty() {
         let (gate, size) = (layout.gate, (font - 2.0).max(10.0));
-        shapes.push(Ink::Soft.text(words_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
+        shapes.push(Ink::Soft.text(text_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
     }
     shapes.extend(bin(sheet, model, layout));
     sheet.layer("service", shapes);
@@ -83,7 +83,7 @@ fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
             (rect.right(), rim),
         ])
     };
-    let name = words_at(
+    let name = text_at(
         rect.right() + 5.0,
         rect.bottom() - 0.7 * sheet.font,
         sheet.font,

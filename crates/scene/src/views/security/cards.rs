@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, Consumer, Mood, SessionState, Stack, card, lane};
-use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, words_at};
+use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
 /// A name at the top of a card, and the room below it.
 fn named(rect: Rect, names: [&str; 2], indent: f64, font: f64) -> (Shape, Rect) {
     let y = rect.y + (font * 1.05).min(rect.h / 2.0);
-    let [long, short] = names.map(|name| words_at(rect.x + 6.0 + indent, y, font, name).strong());
+    let [long, short] = names.map(|name| text_at(rect.x + 6.0 + indent, y, font, name).strong());
     let width = rect.w - 8.0 - indent;
     let head = font * 2.0;
     let room = Rect::new(
@@ -169,7 +169,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
     for (ink, text) in lines {
         words += &format!(" {}.", capitalised(&text));
         if room.h >= font * 1.3 {
-            shapes.push(ink.text(words_at(room.x + 2.0, room.y + font * 0.5, font, text).fit(room.w)));
+            shapes.push(ink.text(text_at(room.x + 2.0, room.y + font * 0.5, font, text).fit(room.w)));
             room = Rect::new(room.x, room.y + font * 1.3, room.w, room.h - font * 1.3);
         }
     }
@@ -190,7 +190,7 @@ fn exception(sheet: &mut Sheet, application: &Application, row: &Row, places: &P
     };
     let (left, size) = (row.card.x + 6.0, sheet.font);
     let y = row.card.y - size * 0.7 - 4.0;
-    let name = words_at(left, y, size, text.split(':').next().unwrap_or(text)).strong();
+    let name = text_at(left, y, size, text.split(':').next().unwrap_or(text)).strong();
     let width = places.resources[0].1.x - left - 10.0;
     let label = name
         .clone()

@@ -6,7 +6,7 @@ use super::places::{Places, Road};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{Badge, cross_symbol, no_entry_symbol, tick_symbol};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, text_at};
 use partitura_format::capitalised;
 use partitura_run::why::PermissionStatus;
 use tiny_sort::stable::sort_by_key;
@@ -53,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         stones.add_box(Rect::new(wall.x, top, wall.w, (wall.bottom() - top).max(0.0)), 2.0);
         shapes.insert(0, Ink::Edge.fill().faded(0.6).path(stones));
         let name = |text: &str| {
-            words_at(x, wall.y - sheet.font * 0.7, sheet.font, text)
+            text_at(x, wall.y - sheet.font * 0.7, sheet.font, text)
                 .strong()
                 .middle()
         };
@@ -97,7 +97,7 @@ fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) ->
         (_, Some(_)) => shapes.extend(no_entry_symbol(centre, radius)),
         _ => shapes.extend(cross_symbol(centre, radius, ink)),
     }
-    let label = words_at(rect.x + font * 1.7, road.door.y, font, right.acl.operation.name()).strong();
+    let label = text_at(rect.x + font * 1.7, road.door.y, font, right.acl.operation.name()).strong();
     let letters = if right.is_held { Ink::Text } else { ink };
     shapes.push(letters.text(label.fit(rect.w - font * 1.7)));
     shapes

@@ -128,7 +128,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
             .extend(symbols::Consumer::new(symbols::Mood::Spare).shapes(symbol.centre(), 0.3 * side)),
     }
     let heading = Heading {
-        facts: vec![id.kind_words().to_owned()],
+        facts: vec![id.kind_label().to_owned()],
         ..Heading::new(&id.name, "not connected", Click::NOTHING)
     };
     card.head(rect.y, heading);

@@ -4,7 +4,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::severity_ink;
 use crate::target::{SystemPart, Target};
-use partitura_draw::{Ink, Rect, symbols, words_at};
+use partitura_draw::{Ink, Rect, symbols, text_at};
 use partitura_format::counted;
 use partitura_lesson::ViewId;
 
@@ -54,12 +54,12 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
             let leads = leaders.iter().filter(|leader| **leader == broker.id).count();
             format!("leads {}", counted(leads as u64, "partition"))
         } else {
-            status.broker_words(broker)
+            status.broker_text(broker)
         };
         let symptom = symptoms.of_broker(broker.id).map(|symptom| symptom.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
         shapes.extend(symbols::card(rect, has_crashed, symptom.map(severity_ink)));
-        let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
+        let text = |text: String| text_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
             symptom
@@ -79,7 +79,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         let x = left + view.brokers.len() as f64 * pitch + 3.0;
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
         shapes.extend(symbols::card(rect, false, None));
-        shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
+        shapes.push(Ink::Soft.text(text_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
         let words = "Add a broker, or restart all brokers.".to_owned();
         sheet.part(
             "all brokers",

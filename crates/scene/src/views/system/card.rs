@@ -4,7 +4,7 @@ use super::graph::Node;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use partitura_draw::symbols::Pile;
-use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, symbols, words_at};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, symbols, text_at};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
@@ -171,7 +171,7 @@ impl<'c, 'w> Card<'c, 'w> {
         let has_note = body.y - top > 2.6 * font;
         let font = font.min(body.w / 6.6 + 1.0).max(11.0);
         let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
-        let title = words_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
+        let title = text_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
         let smaller = title
             .clone()
             .size((font - 1.0).max(10.0))
@@ -179,7 +179,7 @@ impl<'c, 'w> Card<'c, 'w> {
         let smaller = smaller.fit_among(body.w, self.alike);
         self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
         if has_note {
-            let note = |text: String| words_at(body.x, y + 1.3 * font, font - 1.0, text);
+            let note = |text: String| text_at(body.x, y + 1.3 * font, font - 1.0, text);
             self.shapes.push(match &heading.mark {
                 Some(mark) => {
                     let text = format!("{} {}", mark.severity.symbol(), mark.label);
@@ -250,7 +250,7 @@ impl<'c, 'w> Card<'c, 'w> {
 
     /// A small text that is centred on the y of a point.
     pub(super) fn small(&self, at: Point, text: impl Into<String>) -> Label {
-        words_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
+        text_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
     }
 
     pub(super) fn finish(mut self) -> (Vec<Shape>, Ports) {

@@ -2,7 +2,7 @@
 
 use super::card::{Card, Heading};
 use super::topics::click;
-use crate::rates::rate_words;
+use crate::rates::rate_text;
 use crate::real_clients::{and_more, client_name};
 use crate::symptom_marks::{SymptomMark, severity_ink};
 use crate::target::Target;
@@ -70,7 +70,7 @@ pub(super) fn draw(card: &mut Card) {
     } {
         _ if shows_size => format!("{size} each"),
         0 => "no traffic".to_owned(),
-        rate => rate_words(rate.into()),
+        rate => rate_text(rate.into()),
     };
     let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
     facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));

@@ -9,7 +9,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::symptom_marks::SymptomMark;
 use crate::target::{SystemPart, Target};
-use partitura_draw::{Ink, Rect, symbols, words_at};
+use partitura_draw::{Ink, Rect, symbols, text_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
@@ -188,7 +188,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         let is_up = sheet.world.region(region).is_some_and(is_up);
         let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };
         let words = format!("Region {}{state}", region.name());
-        let name = words_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &words)
+        let name = text_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &words)
             .strong()
             .end();
         let mut shapes = match is_up {

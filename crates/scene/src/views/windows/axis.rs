@@ -2,7 +2,7 @@
 
 use super::model::{WINDOWS, WindowsModel};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Point, words_at};
+use partitura_draw::{Ink, PathData, Point, text_at};
 use partitura_engine::log::Timestamp;
 use partitura_format::{clock_ms, clock_s};
 use std::f64::consts::TAU;
@@ -79,7 +79,7 @@ impl Axis {
             let x = self.x(start);
             line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
             borders.add_lines(&[(x, y), (x, floor)]);
-            let label = words_at(x, 2.0 + font / 2.0, font, self.words(start)).middle();
+            let label = text_at(x, 2.0 + font / 2.0, font, self.words(start)).middle();
             let label = label.fit(0.6 * self.span);
             let (half, baseline) = (label.width() / 2.0 + 1.0, label.at.y);
             shapes.push(Ink::Soft.text(label.at(x.min(sheet.size.0 - half).max(half), baseline)));
@@ -103,7 +103,7 @@ impl Axis {
         ]);
         let line = PathData::lines(&[(centre.x, centre.y), (centre.x, floor)]);
         let now = self.words(sheet.now.cast_signed());
-        let label = words_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
+        let label = text_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
         let (baseline, away) = (label.at.y, radius + 5.0);
         let label = if centre.x + away + label.width() < sheet.size.0 {
             label.at(centre.x + away, baseline)

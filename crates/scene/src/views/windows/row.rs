@@ -5,7 +5,7 @@ use super::bucket::Bucket;
 use super::model::{Row, Window};
 use super::records::Delivery;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_format::{counted, grouped, time_exact};
 
 /// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
@@ -82,7 +82,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     }
     if has_begun {
         let count = grouped(window.count.saturating_sub(delivery.on_their_way(sheet)));
-        let label = words_at(foot.x + 0.6 * size, foot.y - 0.42 * size, 0.72 * size, count).strong();
+        let label = text_at(foot.x + 0.6 * size, foot.y - 0.42 * size, 0.72 * size, count).strong();
         shapes.push(if is_shut { Ink::Text } else { Ink::Soft }.text(label.fit(0.7 * rect.w)));
     }
     sheet.layer(id.clone(), shapes);
@@ -135,7 +135,7 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
             size,
             ink,
         ));
-        let label = words_at(
+        let label = text_at(
             closes + size + 6.0,
             y + levels.bar / 2.0,
             font.min(levels.bar),
@@ -152,7 +152,7 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
 fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, levels: &Levels) {
     let (font, width) = (sheet.font, sheet.size.0);
     let grace = time_exact(row.grace_us);
-    let title = words_at(
+    let title = text_at(
         8.0,
         levels.sky + font / 2.0,
         font,
@@ -167,7 +167,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, lev
         let stem = PathData::lines(&[(x, levels.floor + 2.0), (x, tip)]);
         shapes.extend([Ink::Focus.stroke(2.5).path(stem), Ink::Focus.fill().path(head)]);
         let label = |away: f64| {
-            words_at(
+            text_at(
                 x + away,
                 levels.caption,
                 font,

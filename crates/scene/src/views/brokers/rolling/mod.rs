@@ -11,7 +11,7 @@ use super::Cluster;
 use super::grid::Grid;
 use crate::drawing::Sheet;
 use partitura_draw::symbols::tick_symbol;
-use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::Rolled;
@@ -159,7 +159,7 @@ impl Track<'_> {
                 Rolled::Waiting => Some("old"),
                 _ => None,
             };
-            let label = |word| words_at(centre.x - radius - 6.0, centre.y, 12.0, word).end();
+            let label = |word| text_at(centre.x - radius - 6.0, centre.y, 12.0, word).end();
             labels.extend(word.filter(|_| column.w >= 200.0).map(label));
         }
         shapes
@@ -188,7 +188,7 @@ impl Track<'_> {
             _ if self.facts.is_upgrade => "installs",
             _ => "restarts",
         };
-        let label = words_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
+        let label = text_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
         labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
     }
 

@@ -2,7 +2,7 @@
 
 use super::FlowScene;
 use crate::symptom_marks::severity_ink;
-use partitura_draw::{Ink, PathData, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Rect, Shape, symbols, text_at};
 use partitura_format::grouped;
 
 impl FlowScene {
@@ -33,7 +33,7 @@ impl FlowScene {
                 rows.add_box(Rect::new(columns.keys, foot - 5.0 * row as f64 - 4.0, width, 4.0), 0.0);
             }
             let text =
-                |above: f64, text: String| ink.text(words_at(columns.keys, foot - height - above, 12.0, text).strong());
+                |above: f64, text: String| ink.text(text_at(columns.keys, foot - height - above, 12.0, text).strong());
             let words = if columns.is_narrow {
                 vec![text(11.0, count)]
             } else {
@@ -43,7 +43,7 @@ impl FlowScene {
         }
         let room = columns.lane.0 - 12.0 - columns.keys;
         let length = (room * share).max(2.0);
-        let text = |text: String| words_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
+        let text = |text: String| text_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
 
         let label = text(format!("{count} wait for send()")).or(text(count), room);
         let mut shapes = symbols::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);

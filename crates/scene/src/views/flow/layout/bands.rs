@@ -4,14 +4,14 @@ use super::FlowScene;
 use super::suffixes::pill;
 use crate::destination::Destination;
 use crate::drawing::Click;
-use crate::rates::rate_words;
+use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{BandId, PlacedRecord};
-use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, words_at};
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, symbols, text_at};
 
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
@@ -155,7 +155,7 @@ impl FlowScene {
             fronts.extend(self.draw_typed(typed, typed_y.first().copied()));
         }
         if let Some((typed, y)) = own_row.zip(typed_y.first()).filter(|_| !columns.is_narrow) {
-            let name = words_at(columns.keys, *y, 13.0, &typed.text).strong();
+            let name = text_at(columns.keys, *y, 13.0, &typed.text).strong();
             fronts.push(Ink::Focus.text(name.fit(columns.source - columns.keys - 8.0)));
         }
         fronts.extend(self.draw_backlog());
@@ -252,7 +252,7 @@ impl FlowScene {
                 },
                 16.0,
             );
-            let letters = words_at(chip.centre().x, y, 10.5, &source.mark.letters)
+            let letters = text_at(chip.centre().x, y, 10.5, &source.mark.letters)
                 .strong()
                 .middle()
                 .fit(21.0);
@@ -264,7 +264,7 @@ impl FlowScene {
             ]);
             x += 25.0;
         }
-        let rate = rate_words(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
+        let rate = rate_text(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
         if !columns.is_narrow {
             let has_room =
                 !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
@@ -273,10 +273,10 @@ impl FlowScene {
                 width >= 34.0 || !self.model.has_keys || has_room,
             );
             let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
-            let name = words_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
+            let name = text_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
             let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
             shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(room, &others)));
-            shapes.extend(is_wide.then(|| Ink::Soft.text(words_at(x, y + 9.0, 12.0, &rate).fit(room))));
+            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + 9.0, 12.0, &rate).fit(room))));
         }
         if has_salts && !source.is_quiet {
             shapes.extend(self.suffixes(source, &self.bands[first..], y));

@@ -5,12 +5,12 @@ use crate::drawing::Click;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::views::flow::columns::spread;
-use crate::views::flow::describe::consumer_words;
+use crate::views::flow::describe::consumer_text;
 use crate::views::flow::model::FlowConsumer;
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{FlowRecord, PlacedRecord};
 use partitura_draw::symbols::{CardPlaces, Consumer, ConsumerCard, Mood, Workers};
-use partitura_draw::{Ink, Motion, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, Motion, Point, Rect, Shape, text_at};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::Heat;
 
@@ -104,7 +104,7 @@ impl FlowScene {
             let y = (self.columns.rows.0 + self.columns.rows.1) / 2.0;
             self.add_layer(
                 "no-consumer",
-                vec![Ink::Faint.text(words_at(
+                vec![Ink::Faint.text(text_at(
                     self.columns.card.0,
                     y,
                     13.0,
@@ -139,7 +139,7 @@ impl FlowScene {
             let trail = self.add_tiles(records);
             self.add_layer(format!("{id}-records"), trail);
             let percent = busy.map(|busy| (100.0 * busy).round() as u64);
-            self.add_thing(id, target, card.rect, consumer_words(consumer, &model), percent);
+            self.add_thing(id, target, card.rect, consumer_text(consumer, &model), percent);
         }
     }
 }

@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowDatabase;
 use partitura_draw::symbols::{cylinder_paths, striped};
-use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 
@@ -16,7 +16,7 @@ impl FlowScene {
         let [side, whole] = cylinder_paths(body, bow, body.y);
         let level = (effects.applied as f64 / (*sent).max(1) as f64).min(1.0);
         let [filled, _] = cylinder_paths(body, bow, body.bottom() - level * body.h);
-        let text = |y: f64, size: f64, text: String| words_at(x, y, size, text).middle().fit(body.w + 8.0);
+        let text = |y: f64, size: f64, text: String| text_at(x, y, size, text).middle().fit(body.w + 8.0);
         let mut shapes = vec![
             Ink::Edge.stroke(1.5).path(lines),
             Ink::Panel.fill().path(side),
@@ -31,7 +31,7 @@ impl FlowScene {
                 .strong(),
             ),
             Ink::Soft.text(
-                words_at(x, y + 23.0, 11.5, format!("stored, of {} sent", grouped(*sent)))
+                text_at(x, y + 23.0, 11.5, format!("stored, of {} sent", grouped(*sent)))
                     .middle()
                     .or(text(y + 23.0, 11.5, "stored".to_owned()), body.w),
             ),
@@ -43,7 +43,7 @@ impl FlowScene {
             let ink = intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended);
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
             let count = grouped(effects.repeated);
-            let label = words_at(x, top - 11.0, 12.0, format!("{count} stored twice"))
+            let label = text_at(x, top - 11.0, 12.0, format!("{count} stored twice"))
                 .strong()
                 .middle();
             shapes.push(ink.text(label.or(text(top - 11.0, 11.0, format!("{count} twice")), body.w + 8.0)));
@@ -59,7 +59,7 @@ impl FlowScene {
             shapes.push(Ink::Warn.stroke(1.5).path(away));
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), Ink::Warn));
             let count = grouped(effects.ignored);
-            let label = words_at(x, top + 28.0, 12.0, format!("{count} duplicates ignored"))
+            let label = text_at(x, top + 28.0, 12.0, format!("{count} duplicates ignored"))
                 .strong()
                 .middle();
             shapes.push(Ink::Warn.text(label.or(text(top + 28.0, 11.0, format!("{count} ignored")), body.w + 8.0)));

@@ -4,7 +4,7 @@ use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::symbols::striped;
-use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
 use partitura_format::grouped;
 use partitura_run::symptom::Severity;
 
@@ -27,7 +27,7 @@ impl FlowScene {
             let pile = Rect::new(rect.x - 7.0 - length, rect.y + 4.0, length, rect.h - 8.0);
             shapes.push(Ink::Paper.fill().rect(pile.inset(-1.0), 0.0));
             shapes.extend(striped(pile, ink));
-            let text = |text: String| words_at(0.0, y, 12.0, text).strong();
+            let text = |text: String| text_at(0.0, y, 12.0, text).strong();
             let count = grouped(lane.stuck);
             let room = placed.back() - placed.room.0 - if lane.held.is_some() { f64::INFINITY } else { 8.0 };
             let inside = [format!("← {count} wait in the producers"), format!("← {count} wait")].map(text);

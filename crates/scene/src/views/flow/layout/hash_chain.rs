@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::drawing::Click;
 use crate::target::Target;
 use crate::views::flow::hash::{HashBox, HashChain};
-use partitura_draw::{Ink, Label, PathData, Rect, Shape, words_at};
+use partitura_draw::{Ink, Label, PathData, Rect, Shape, text_at};
 use partitura_lesson::ViewId;
 
 /// The room between two boxes, for an arrow.
@@ -62,7 +62,7 @@ impl FlowScene {
             true if fits => Click::on(Target::HashSteps),
             true => Click::to(ViewId::Keys.into()),
         };
-        let hint = words_at(
+        let hint = text_at(
             frame.right() + 8.0,
             frame.centre().y,
             12.0,
@@ -145,11 +145,11 @@ fn length(boxes: &[&HashBox], form: Form) -> f64 {
 }
 
 fn step(one: &HashBox) -> Label {
-    words_at(0.0, 0.0, 11.0, &one.step)
+    text_at(0.0, 0.0, 11.0, &one.step)
 }
 
 fn result(one: &HashBox) -> Label {
-    words_at(0.0, 0.0, 13.0, &one.result).mono().strong_if(!one.is_inner)
+    text_at(0.0, 0.0, 13.0, &one.result).mono().strong_if(!one.is_inner)
 }
 
 fn width(one: &HashBox, form: Form) -> f64 {

@@ -3,15 +3,15 @@
 use super::{FlowScene, PlacedBand};
 use crate::destination::Destination;
 use crate::drawing::Click;
-use crate::rates::rate_words;
+use crate::rates::rate_text;
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
 use crate::views::flow::columns::spread;
-use crate::views::flow::describe::lane_words;
+use crate::views::flow::describe::lane_text;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
 use partitura_draw::symbols::Pile;
-use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, words_at};
+use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, text_at};
 use partitura_lesson::ViewId;
 
 /// A lane at its place.
@@ -116,7 +116,7 @@ impl FlowScene {
         let model = self.model.clone();
         if model.lanes.is_empty() {
             let (lane, rows) = (self.columns.lane, self.columns.rows);
-            let text = words_at((lane.0 + lane.1) / 2.0, (rows.0 + rows.1) / 2.0, 13.0, "No topic yet").middle();
+            let text = text_at((lane.0 + lane.1) / 2.0, (rows.0 + rows.1) / 2.0, 13.0, "No topic yet").middle();
             self.add_layer("no-topic", vec![Ink::Faint.text(text)]);
         }
         for (place, (lane, placed)) in model.lanes.iter().zip(self.lanes.clone()).enumerate() {
@@ -139,7 +139,7 @@ impl FlowScene {
                 .map_or(Click::to(Destination::View(ViewId::Brokers)), |index| {
                     Click::inside(Target::Partition(index), Destination::PartitionLog(index))
                 });
-            let words = lane_words(lane, placed.inflow / self.width_per_rate);
+            let words = lane_text(lane, placed.inflow / self.width_per_rate);
             self.add_thing(id, target, placed.rect, words, Some(lane.waiting));
         }
     }
@@ -171,7 +171,7 @@ impl FlowScene {
         let name = lane
             .partition
             .map_or_else(|| format!("+{}", lane.count), |index| format!("P{index}"));
-        let name = words_at(
+        let name = text_at(
             x,
             if is_high { y - 8.0 } else { y },
             if is_narrow || rect.h < 22.0 { 11.0 } else { 15.0 },
@@ -180,7 +180,7 @@ impl FlowScene {
         .strong();
         shapes.push(Ink::Text.text(name));
         if is_high {
-            let rate = words_at(x, y + 10.0, 11.0, rate_words(placed.inflow / self.width_per_rate));
+            let rate = text_at(x, y + 10.0, 11.0, rate_text(placed.inflow / self.width_per_rate));
             shapes.push(Ink::Soft.text(rate.fit(52.0)));
         }
         shapes.extend(self.key_stripes(lane, rect));

@@ -4,7 +4,7 @@ use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::symbols::striped;
-use partitura_draw::{Ink, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, Rect, Shape, symbols, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 
@@ -65,13 +65,13 @@ impl FlowScene {
         let pitch = (self.columns.rows.1 - self.columns.rows.0) / self.lanes.len() as f64;
         let count = grouped(records);
         if pitch - rect.h < 26.0 {
-            let count = words_at(stretch.centre().x, y, 11.0, count).middle();
+            let count = text_at(stretch.centre().x, y, 11.0, count).middle();
             shapes.extend(
                 (uncommitted > 0 && !is_stake && count.width() + 4.0 <= stretch.w).then(|| Ink::Soft.text(count)),
             );
             return shapes;
         }
-        let small = |x: f64, y: f64, text: String| words_at(x, y, 11.0, text).end();
+        let small = |x: f64, y: f64, text: String| text_at(x, y, 11.0, text).end();
         if is_first {
             shapes.push(Ink::Soft.text(small(position + 9.0, top - 4.0, "position".to_owned()).start()));
         }

@@ -162,7 +162,7 @@ impl FlowScene {
                 .title
                 .as_ref()
                 .map_or_else(|| name.words(), |title| title.words.clone());
-            let words = format!("{title}: {}", super::describe::station_words(record));
+            let words = format!("{title}: {}", super::describe::station_text(record));
             records.push((
                 format!("record-{}", name.to_link()),
                 Target::Record(id),

@@ -2,7 +2,7 @@
 
 use super::{FlowScene, PlacedLane};
 use crate::views::flow::model::FlowLane;
-use partitura_draw::{Ink, Label, Rect, Shape, Tile, words_at};
+use partitura_draw::{Ink, Label, Rect, Shape, Tile, text_at};
 
 impl FlowScene {
     /// Draws the label of each lane that has space for it. Every other text is more important, so this comes last.
@@ -45,6 +45,6 @@ impl FlowScene {
             Some(_) => ('↓', rect.y - distance),
             None => ('↑', rect.bottom() + distance),
         };
-        Some(words_at(rect.x + 6.0, y, size, format!("{arrow} {text}")))
+        Some(text_at(rect.x + 6.0, y, size, format!("{arrow} {text}")))
     }
 }

@@ -4,7 +4,7 @@ use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
 use crate::views::flow::model::FlowLane;
 use crate::views::flow::record::PlacedRecord;
-use partitura_draw::{Ink, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, text_at};
 use partitura_format::{grouped, seconds_down};
 use partitura_run::symptom::SymptomKind;
 
@@ -105,7 +105,7 @@ impl FlowScene {
                 13.0
             },
         );
-        let label = |text: &String| words_at(0.0, y, size, text).strong_if(symptom.is_some());
+        let label = |text: &String| text_at(0.0, y, size, text).strong_if(symptom.is_some());
         let back = placed.back().min(named) - 6.0;
         let on_bar =
             (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;

@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::drawing::Click;
 use crate::target::Target;
 use crate::views::flow::model::{FlowSender, FlowSource};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 impl FlowScene {
     pub(super) fn sender_cards(&self) -> impl Iterator<Item = (&FlowSender, Rect)> {
@@ -39,7 +39,7 @@ impl FlowScene {
             let (Point { x, y }, size) = (card.centre(), if self.columns.is_narrow { 10.5 } else { 13.0 });
             let band_y = self.sender_y(Some(partition)).unwrap_or(y);
             let line = PathData::lines(&[(x, y), (x, band_y), (self.columns.source, band_y)]);
-            let text = |share: f64, text: &str| words_at(x, card.y + share * card.h, size, text).middle();
+            let text = |share: f64, text: &str| text_at(x, card.y + share * card.h, size, text).middle();
             shapes.push(Ink::Key(source.mark.colour).stroke(4.0).path(line));
             shapes.extend(symbols::card(card, false, None));
             shapes.extend(symbols::producer(

@@ -3,10 +3,10 @@
 
 use super::{FlowScene, PlacedCard};
 use crate::drawing::Click;
-use crate::views::flow::describe::side_lane_words;
+use crate::views::flow::describe::side_lane_text;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols, text_at};
 use partitura_format::{grouped, time_exact};
 use partitura_lesson::ViewId;
 
@@ -89,7 +89,7 @@ impl FlowScene {
                 id,
                 Click::to(ViewId::Retries.into()),
                 rect,
-                side_lane_words(lane),
+                side_lane_text(lane),
                 Some(lane.waiting),
             );
             above = card.iter().map(|card| card.rect).collect();
@@ -143,15 +143,15 @@ impl FlowScene {
             .tier
             .map_or_else(|| "dead".to_owned(), |(_, delay_us)| time_exact(delay_us));
         let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
-        shapes.push(Ink::Text.text(words_at(symbol.x + radius + 5.0, y, size, text).strong().fit(room)));
+        shapes.push(Ink::Text.text(text_at(symbol.x + radius + 5.0, y, size, text).strong().fit(room)));
         if columns.is_narrow {
             let name = lane
                 .tier
                 .map_or_else(|| "DLQ".to_owned(), |(tier, _)| format!("retry {tier}"));
-            shapes.push(Ink::Soft.text(words_at(1.0, y, 10.0, name)));
+            shapes.push(Ink::Soft.text(text_at(1.0, y, 10.0, name)));
         } else {
             let (right, is_high) = (rect.x - 46.0, rect.h >= 30.0);
-            let name = |text: &str| words_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
+            let name = |text: &str| text_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
             let short = lane
                 .tier
                 .map_or_else(|| "DLQ".to_owned(), |(tier, _)| format!("retry {tier}"));
@@ -162,7 +162,7 @@ impl FlowScene {
                     .map_or("dead", |_| if lane.waiting == 1 { "waits" } else { "wait" });
                 shapes.push(
                     ink.text(
-                        words_at(right, y + 9.0, 12.0, format!("{} {verb}", grouped(lane.waiting)))
+                        text_at(right, y + 9.0, 12.0, format!("{} {verb}", grouped(lane.waiting)))
                             .strong()
                             .end(),
                     ),
@@ -190,7 +190,7 @@ impl FlowScene {
                 0 => (Ink::Soft, "tries again".to_owned()),
                 left => (Ink::Ok, format!("{} done", grouped(left))),
             };
-            shapes.push(ink.text(words_at(left, y, 12.0, text).fit(right - left)));
+            shapes.push(ink.text(text_at(left, y, 12.0, text).fit(right - left)));
         }
         shapes
     }

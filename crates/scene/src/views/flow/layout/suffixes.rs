@@ -2,7 +2,7 @@
 
 use super::{FlowScene, PlacedBand};
 use crate::views::flow::model::FlowSource;
-use partitura_draw::{Ink, Rect, Shape, words_at};
+use partitura_draw::{Ink, Rect, Shape, text_at};
 use partitura_run::projections::traffic::RouteKey;
 
 const HEIGHT: f64 = 12.5;
@@ -12,7 +12,7 @@ impl FlowScene {
     pub(super) fn suffixes(&self, source: &FlowSource, bands: &[PlacedBand], y: f64) -> Vec<Shape> {
         let (right, ink) = (self.columns.gate.0 - 3.0, Ink::Key(source.mark.colour));
         let two_parts = |y: f64, part: &str| {
-            let text = |text: &str| words_at(right - 2.0, y, 10.0, text).end();
+            let text = |text: &str| text_at(right - 2.0, y, 10.0, text).end();
             let value = part.rsplit('-').next().unwrap_or(part);
             let label = text(part).or(text(value), right - self.columns.source - 12.0);
             let frame = Rect::new(
@@ -48,7 +48,7 @@ impl FlowScene {
 
 /// A few characters on a band, which end at `right`.
 pub(super) fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
-    let label = words_at(0.0, y, 10.0, text).strong();
+    let label = text_at(0.0, y, 10.0, text).strong();
     let frame = Rect::new(
         right - label.width() - 7.0,
         y - HEIGHT / 2.0,

@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowSum, Tail};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, text_at};
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 use tiny_sort::stable::sort_by;
@@ -71,7 +71,7 @@ impl FlowScene {
             for (row, (salt, count)) in parts.iter().enumerate() {
                 let width = full * *count as f64 / sum.total.max(*count) as f64;
                 let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
-                let text = |text: &str| words_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
+                let text = |text: &str| text_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
                 let room = left - card.right() - 30.0;
                 let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), room);
                 let from = Point::new(
@@ -116,14 +116,10 @@ impl FlowScene {
         shapes.insert(0, ink.fill().faded(0.62).path(bands));
         shapes.extend([
             Ink::Panel.fill().edged(ink, 2.0).rect(frame, 11.0),
-            Ink::Soft.text(
-                words_at(x, y - 22.0, 12.0, format!("Σ {}", sum.name))
-                    .middle()
-                    .fit(room),
-            ),
-            Ink::Text.text(words_at(x, y, size, total).strong().middle()),
+            Ink::Soft.text(text_at(x, y - 22.0, 12.0, format!("Σ {}", sum.name)).middle().fit(room)),
+            Ink::Text.text(text_at(x, y, size, total).strong().middle()),
         ]);
-        let state = words_at(x, y + 22.0, 11.5, state).middle();
+        let state = text_at(x, y + 22.0, 11.5, state).middle();
         shapes.extend((state.width() <= room).then(|| state_ink.text(state)));
         self.add_layer("sum", shapes);
     }
@@ -183,7 +179,7 @@ impl FlowScene {
                 (tile.rect.right() + pad, y)
             };
             let room = slot.right() - 3.0 - x;
-            let line = |y: f64, text: &str| words_at(x, y, size, text);
+            let line = |y: f64, text: &str| text_at(x, y, size, text);
             let lines = match middle_space(name).filter(|_| slot.h >= 24.0 && line(0.0, name).width() > room) {
                 Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
                 None => vec![line(name_y, name)],
@@ -195,7 +191,7 @@ impl FlowScene {
             };
             to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(room))));
             if is_late && is_high {
-                let text = |text| words_at(tile.rect.right() + pad + 2.0, y, size, text).strong();
+                let text = |text| text_at(tile.rect.right() + pad + 2.0, y, size, text).strong();
                 shapes.push(
                     Ink::Warn.text(text("overtaken").or(text("late"), slot.right() - tile.rect.right() - pad - 4.0)),
                 );

@@ -6,7 +6,7 @@ use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
 use crate::views::log::writers::Writer;
 use partitura_draw::symbols::{self, Consumer};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, around, text_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
 use partitura_format::{grouped, shortened_among, time_up};
@@ -90,7 +90,7 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
     };
     let mut shapes = symbols::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
     let line = |from_below: f64, text: &str| {
-        words_at(
+        text_at(
             rect.centre().x,
             rect.bottom() - (1.25 * from_below + 0.9) * font,
             font,

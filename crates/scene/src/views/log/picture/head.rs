@@ -4,7 +4,7 @@ use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, Rule};
-use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
@@ -14,13 +14,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let is_first = first.is_some_and(|first| first.id == copy.id);
     let policy = log
         .policy
-        .map(|rect| Ink::Soft.text(words_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
+        .map(|rect| Ink::Soft.text(text_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
     if let Some(store) = &copy.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
     }
     shapes.extend(policy);
-    let name = words_at(
+    let name = text_at(
         log.head.x,
         y,
         font + 2.0,
@@ -83,7 +83,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     ];
     let (mut room, gap) = (right - left, 0.8 * font);
     let mut fitting = notes.map(|(text, ink)| {
-        let label = words_at(0.0, y, font, text).ink(ink);
+        let label = text_at(0.0, y, font, text).ink(ink);
         let fits = !text.is_empty() && label.width() <= room;
         room -= if fits { label.width() + gap } else { 0.0 };
         fits.then_some(label)
@@ -97,7 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if topic.hidden > 0 && topic.copies.last().is_some_and(|last| last.id == copy.id) {
         let below = log.readers.last().unwrap_or(&log.foot).bottom() + log.line / 2.0 + 2.0;
         let more = counted(topic.hidden as u64, "more partition");
-        let whole = words_at(
+        let whole = text_at(
             log.head.x,
             below,
             font,

@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, text_at};
 use partitura_format::listed;
 
 const TITLE: &str = "The newest record of each key";
@@ -11,7 +11,7 @@ const TITLE: &str = "The newest record of each key";
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let Some(room) = log.latest else { return };
     let frame = Rect::new(room.x, room.y + 0.4 * room.h, room.w, 0.6 * room.h);
-    let title = words_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
+    let title = text_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
     let mut shapes = symbols::card(frame, false, None);
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
     let (newest, mut said) = (log.copy.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(Ink::without_letters(tile.mark.colour).stroke(3.0).path(course.path()));
         shapes.extend(Tile { title: None, ..tile }.shapes());
         let name = sheet.shown.palette.text(key);
-        let label = words_at(centre.x, rect.bottom() + 0.6 * log.line, sheet.font, name);
+        let label = text_at(centre.x, rect.bottom() + 0.6 * log.line, sheet.font, name);
         shapes.push(Ink::Text.text(label.strong().middle().fit(pitch - 4.0)));
         said.push(format!(
             "{name} at offset {}",

@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
-use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_engine::setup::Setting;
 use partitura_format::{percent_rounded, seconds_down};
 
@@ -50,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             None => shapes.push(bar(top)),
         }
         let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
-        let mut label = words_at(x, y, font - 1.0, &lifetime.label).strong().middle();
+        let mut label = text_at(x, y, font - 1.0, &lifetime.label).strong().middle();
         label.at.x += (log.lives.x - label.bounds().x).max(0.0) - (label.bounds().right() - log.lives.right()).max(0.0);
         // Of neighbours that cover each other, the first one has a label.
         if !lifetime.label.is_empty() && !taken.iter().any(|other| other.overlaps(&label.bounds())) {
@@ -64,7 +64,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             );
         }
         let left = format!("{} left", seconds_down(lifetime.left_us));
-        let left = words_at(x, top - log.line / 2.0, font - 1.0, left).middle();
+        let left = text_at(x, top - log.line / 2.0, font - 1.0, left).middle();
         if lifetime.label.is_empty() && left.width() <= slot.w && top - log.line >= limit {
             shapes.push(Ink::Soft.text(left));
         }
@@ -76,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         );
         sheet.thing(format!("life-{}-{place}", log.id), bar, words, Click::NOTHING);
     }
-    let name = words_at(
+    let name = text_at(
         log.lives.right(),
         limit - log.line / 2.0,
         font - 1.0,

@@ -7,7 +7,7 @@ use crate::target::Target;
 use crate::views::log::readers::Reader;
 use crate::views::log::strip::ColumnContent;
 use partitura_draw::symbols::{self, Consumer, Mood};
-use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, text_at};
 use partitura_lesson::IntendedSymptom;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
@@ -99,7 +99,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
 
 /// As many words as fit into the row, near that x, and all of them as a sentence.
 fn words(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
-    let label = |text: &str, ink: Ink| words_at(0.0, row.centre().y, font, text).ink(ink);
+    let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];
     all.extend(
         reader

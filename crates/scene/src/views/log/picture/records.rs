@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
-use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, words_at};
+use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, text_at};
 use partitura_format::grouped;
 
 /// The tile of a column that has a record.
@@ -75,10 +75,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                     outcome_ink(sheet, Outcome::Aborted),
                 ));
             }
-            (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
+            (ColumnContent::More, _) => shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, size, "…").middle())),
             _ => shapes.push(symbols::empty_places([rect], Ink::Edge)),
         }
-        let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
+        let label = text_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
         // Offsets that would cover each other are left out.
         if !label.text.is_empty()
             && label.bounds().x >= taken.max(log.lane.x)

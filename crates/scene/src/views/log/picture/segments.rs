@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::cleanup::SegmentState;
-use partitura_draw::{Ink, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, symbols, text_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let copy = log.copy;
@@ -73,6 +73,6 @@ pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -
         ));
         at.x += 1.3 * font;
     }
-    shapes.push(ink.text(words_at(at.x, at.y, size, words).fit(rect.right() - at.x + 1.0)));
+    shapes.push(ink.text(text_at(at.x, at.y, size, words).fit(rect.right() - at.x + 1.0)));
     shapes
 }

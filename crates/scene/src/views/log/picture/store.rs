@@ -4,12 +4,12 @@ use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::scene::StoreRow;
 use partitura_draw::symbols::{self, Badge};
-use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, text_at};
 
 pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str>) {
     let (head, font, y) = (log.head, sheet.font, log.head.y + log.line / 2.0);
     let (mut shapes, _) = symbols::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
-    let name = words_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
+    let name = text_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
     let (left, mut right) = (name.bounds().right() + 0.8 * font, head.right());
     shapes.push(Ink::Text.text(name));
     if let Some(symptom) = symptom {
@@ -17,7 +17,7 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
         right -= badge.width();
         shapes.extend(badge.shapes(Point::new(right, y)));
     }
-    let size = words_at(left, y, font, &log.copy.size);
+    let size = text_at(left, y, font, &log.copy.size);
     shapes.extend((size.bounds().right() < right).then(|| Ink::Soft.text(size)));
     sheet.layer(format!("head-{}", log.id), shapes);
     let offsets = log.copy.strip.frames.iter().filter(|frame| !frame.segments.is_empty());
@@ -35,7 +35,7 @@ pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> V
         let (ink, side) = (if *is_lost { Ink::Bad } else { Ink::Soft }, log.tiles.h.min(90.0));
         let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
         shapes.extend(symbols::bin(around(centre, 0.8 * side, side), ink));
-        shapes.push(ink.text(words_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
+        shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
     }
     if store.symptom.is_some() {
         let room = log.lane.right() - log.border(log.copy.strip.columns.len());

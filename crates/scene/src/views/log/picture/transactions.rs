@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::brackets::Outcome;
-use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, text_at};
 use partitura_lesson::IntendedSymptom;
 
 pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let (rect, ink) = (log.span(one.columns.clone(), level), outcome_ink(sheet, one.outcome));
         let is_open = matches!(one.outcome, Outcome::Open | Outcome::Decided);
         shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
-        let label = words_at(
+        let label = text_at(
             rect.x + 6.0,
             rect.centre().y + 1.0,
             sheet.font - 1.0,

@@ -3,7 +3,7 @@
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
-use partitura_draw::{Ink, PathData, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Rect, Shape, symbols, text_at};
 use partitura_lesson::Detail;
 
 /// The wall in front of an open transaction, with a shadow on all that lies behind it.
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
         .filter(|_| log.foot.h > 0.0)
     {
-        let label = |x: f64| words_at(x, log.foot.centre().y, sheet.font - 1.0, name);
+        let label = |x: f64| text_at(x, log.foot.centre().y, sheet.font - 1.0, name);
         let (x, width) = (log.border(border), label(0.0).width());
         shapes.push(ink.text(if x + width + 5.0 <= row.right() {
             label(x + 5.0)

@@ -348,7 +348,7 @@ impl TopicFacts<'_> {
         let role = match ProcessStatus::from_broker(state, self.view) {
             ProcessStatus::Running if replica.is_leader() => "leader".to_owned(),
             ProcessStatus::Running => "follower".to_owned(),
-            status => status.broker_words(state),
+            status => status.broker_text(state),
         };
         Some(ReplicaLog {
             id: (id, broker),

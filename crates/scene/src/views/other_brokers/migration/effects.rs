@@ -6,13 +6,13 @@ use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
 use partitura_draw::symbols::{cross_symbol, cylinder};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_format::{counted, grouped};
 
 pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, columns: &Columns, migration: &Migration) {
     let (mut shapes, inside) = cylinder(board.effects, false);
-    let name = words_at(
+    let name = text_at(
         board.effects.right() - 8.0,
         inside.y + 0.25 * sheet.font,
         sheet.font,

@@ -7,7 +7,7 @@ use super::{Column, REGIONS, part_name};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::regions::symbols::{Client, arrow, client};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, symbols, text_at};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 
@@ -50,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
 fn way(layout: &Layout, from: Region) -> Vec<Shape> {
     let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
     let (left, right) = layout.column(Region::West);
-    let label = |text: String| words_at(left, end(from).y, layout.font, text).strong();
+    let label = |text: String| text_at(left, end(from).y, layout.font, text).strong();
     let whole = label(format!("clients moved to {}", from.other().name()));
     vec![
         arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus),

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::{again_symbol, striped};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_engine::trace::Region;
 use partitura_format::counted;
 
@@ -76,9 +76,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         );
     }
     let text = format!("{} twice", column.count(twice));
-    let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
-        .strong()
-        .middle();
+    let label = text_at(own.centre().x, 0.0, 1.1 * layout.font, &text).strong().middle();
     let rows = [layout.name_y(origin.other()), layout.gap_y(origin.other())];
     captions.add_near(Ink::Warn, column.edges(), &label, &rows);
     let words = format!(
@@ -116,7 +114,7 @@ fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &m
     } else {
         "translated offset"
     };
-    let label = words_at(to.x + 2.0 * layout.font, 0.0, layout.font, text).end();
+    let label = text_at(to.x + 2.0 * layout.font, 0.0, layout.font, text).end();
     captions.add_near(
         Ink::Warn,
         column.edges(),

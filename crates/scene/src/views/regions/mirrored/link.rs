@@ -7,7 +7,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::regions::captions::Captions;
 use partitura_draw::symbols::card;
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
@@ -47,7 +47,7 @@ pub(super) fn draw_channel(
     let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
     let width = tiles.w.max(MIN_WIDTH);
     let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
-    let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
+    let card_width = text_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
     let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
     captions.avoid(mirror);
@@ -80,7 +80,7 @@ pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
     let runs = pair.mirror_runs == Some(true);
     let mut shapes = card(rect, !runs, None);
     let ink = if is_open(pair) { Ink::Text } else { Ink::Soft };
-    shapes.push(ink.text(words_at(centre.x, centre.y, sheet.font, NAME).middle()));
+    shapes.push(ink.text(text_at(centre.x, centre.y, sheet.font, NAME).middle()));
     sheet.layer(format!("mirror-{}", column.origin().name()), shapes);
     describe(sheet, column, rect, is_open(pair));
 }

@@ -9,7 +9,7 @@ use crate::palette::{record_of, tile_id};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::Client;
 use partitura_draw::symbols::{cross_symbol, lane, striped};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, symbols, words_at};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, symbols, text_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
 use partitura_format::counted;
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
             1 => name.clone(),
             count => format!("{name}, P{} of {count}", column.pair.partition),
         };
-        let label = words_at(rect.x + 4.0, layout.name_y(log.region), layout.font, text);
+        let label = text_at(rect.x + 4.0, layout.name_y(log.region), layout.font, text);
         captions.add(Ink::Soft, column.edges(), [label]);
     }
     draw_tail(sheet, layout, column, captions);
@@ -69,9 +69,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         ]);
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.metrics.not_copied));
-        let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
-            .strong()
-            .middle();
+        let label = text_at(own.centre().x, 0.0, 1.1 * layout.font, &text).strong().middle();
         let rows = [layout.name_y(origin), layout.gap_y(origin)];
         captions.add_near(Ink::Bad, column.edges(), &label, &rows);
     }

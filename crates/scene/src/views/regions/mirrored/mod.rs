@@ -16,7 +16,7 @@ use crate::target::{SystemPart, Target};
 use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
 use partitura_draw::symbols::cross_symbol;
-use partitura_draw::{Ink, Point, Rect, symbols, words_at};
+use partitura_draw::{Ink, Point, Rect, symbols, text_at};
 use partitura_engine::trace::Region;
 use partitura_format::{capitalised, grouped};
 use partitura_lesson::Detail;
@@ -138,7 +138,7 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
         );
         x += 1.25 * size;
     }
-    let label = |text: String| words_at(x, title.y, 1.25 * layout.font, text).strong();
+    let label = |text: String| text_at(x, title.y, 1.25 * layout.font, text).strong();
     let (ink, state) = if is_down {
         (Ink::Bad, " is down")
     } else {

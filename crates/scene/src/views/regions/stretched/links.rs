@@ -6,7 +6,7 @@ use crate::drawing::Sheet;
 use crate::views::regions::captions::Captions;
 use crate::views::regions::symbols::arrow;
 use partitura_draw::symbols::tick_symbol;
-use partitura_draw::{Course, Ink, PathData, Point, Shape, between, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, Shape, between, text_at};
 use partitura_format::time_down;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             4.2
         } * sheet.font;
         let at = between(on_line, middle, away / on_line.distance(middle).max(1.0));
-        let label = words_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
+        let label = text_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
         captions.add(Ink::Soft, (0.0, sheet.size.0), [label]);
         let [one, other] = [one, other].map(|place| model.sites[place].rack);
         sheet.say(format!("The racks {one} and {other} are {latency} apart."));

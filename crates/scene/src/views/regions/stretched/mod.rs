@@ -12,7 +12,7 @@ use crate::target::Target;
 use layout::{Layout, edge_towards};
 use model::Stretched;
 use partitura_draw::symbols::{cross_symbol, tick_symbol};
-use partitura_draw::{Course, Ink, Point, around, draw_tiles, words_at};
+use partitura_draw::{Course, Ink, Point, around, draw_tiles, text_at};
 use partitura_engine::base::NodeId;
 use partitura_format::counted;
 
@@ -87,7 +87,7 @@ fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     }
     let (font, radius) = (sheet.font, 0.8 * sheet.font);
     let text = format!("{up} of {all} controllers");
-    let mut shapes = vec![Ink::Soft.text(words_at(corner.x, corner.y - 0.3 * font, font, &text).end())];
+    let mut shapes = vec![Ink::Soft.text(text_at(corner.x, corner.y - 0.3 * font, font, &text).end())];
     for (place, is_up) in are_up.into_iter().rev().enumerate() {
         let centre = Point::new(corner.x - (1.0 + 2.4 * place as f64) * radius, corner.y - 1.9 * font);
         shapes.extend(if is_up {

@@ -5,7 +5,7 @@ use super::model::{Site, Stretched};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{Rule, card, crown, lane, machines, ring};
-use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::projections::traffic::RecordId;
@@ -70,7 +70,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
         None => machines(centre, size, 2, if site.is_down { Ink::Bad } else { Ink::Soft }),
     };
     let (x, crown_x) = (centre.x + 0.9 * size, rect.right() - 0.6 * size - 14.0);
-    let label = |text: String| words_at(x, y, font, text).strong();
+    let label = |text: String| text_at(x, y, font, text).strong();
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {

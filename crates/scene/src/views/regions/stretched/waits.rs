@@ -3,7 +3,7 @@
 use super::model::{Stretched, Wait};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::tick_symbol;
-use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, text_at};
 use partitura_engine::base::Micros;
 use partitura_format::time_down;
 
@@ -15,7 +15,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     let rows = if room.h < 90.0 { 3 } else { 4 };
     let shown = &all[all.len().saturating_sub(rows)..];
     let full_us = shown.iter().map(|wait| wait.us).fold(MIN_ROOM_US, Micros::max);
-    let title = words_at(
+    let title = text_at(
         room.x + 4.0,
         room.y + 0.7 * font,
         font,
@@ -49,7 +49,7 @@ fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     if wait.is_over {
         shapes.extend(tick_symbol(Point::new(x + length + 0.6 * size, y), 0.48 * size));
     }
-    let label = words_at(x + length + 1.3 * size, y, sheet.font, time_down(wait.us));
+    let label = text_at(x + length + 1.3 * size, y, sheet.font, time_down(wait.us));
     shapes.push(Ink::Text.text(label));
     shapes
 }
