@@ -40,7 +40,7 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     use_effect({
         let area = area.clone();
         move || {
-            let Some((room, place)) = area.cast().as_ref().and_then(PlaceInRoom::measure) else {
+            let Some((room, place)) = area.cast().as_ref().and_then(PositionInView::measure) else {
                 return;
             };
             // Only after a change, so that a person can scroll away.
@@ -54,13 +54,13 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
 
 /// Where an area is in the picture that scrolls, in CSS pixels. `scrollIntoView` would move the whole page of a phone.
 #[derive(Clone, Copy, PartialEq)]
-struct PlaceInRoom {
+struct PositionInView {
     top: i32,
     height: i32,
     room_height: i32,
 }
 
-impl PlaceInRoom {
+impl PositionInView {
     /// The element that scrolls, and the place in it. `None` while an author looks for a thing to mark.
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();

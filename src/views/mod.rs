@@ -33,7 +33,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         // *Keys* takes the whole page. A slide shows the flow instead.
         ViewId::Flow | ViewId::Keys => html! { <flow::FlowView {side} /> },
         ViewId::Brokers | ViewId::Disks => {
-            html! { <div class="drawing" data-testid={view.name()}><drawing::DrawingRoom {view} {side} /></div> }
+            html! { <div class="drawing" data-testid={view.name()}><drawing::DrawingView {view} {side} /></div> }
         }
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },

@@ -1,7 +1,7 @@
 //! The view *Clients*: quotas, transactional ids, and zones.
 
 use super::ViewProps;
-use super::drawing::{DrawingHeader, DrawingRoom, PictureChoices, use_choices};
+use super::drawing::{DrawingHeader, DrawingView, PictureChoices, use_choices};
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use partitura_lesson::ViewId;
@@ -24,7 +24,7 @@ pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
             if page.has_picture_tools() {
                 <DrawingHeader {side}>{ for ClientsPicture::ALL.into_iter().map(choice) }</DrawingHeader>
             }
-            <DrawingRoom view={ViewId::Clients} {side} />
+            <DrawingView view={ViewId::Clients} {side} />
         </div>
     }
 }

@@ -20,14 +20,14 @@ use partitura_scene::symptom_marks::SymptomMark;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct DrawingRoomProps {
+pub struct DrawingViewProps {
     pub view: ViewId,
     pub side: Side,
 }
 
 /// A picture that fills the room that its view leaves. It scrolls if it needs more.
 #[partitura_component::component]
-pub fn DrawingRoom(&DrawingRoomProps { view, side }: &DrawingRoomProps) -> Html {
+pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html {
     let room = use_node_ref();
     let size = use_size(room.clone());
     html! {

@@ -3,7 +3,7 @@
 mod tools;
 
 use super::ViewProps;
-use super::drawing::{DrawingRoom, PictureChoices, use_choices};
+use super::drawing::{DrawingView, PictureChoices, use_choices};
 use super::retries::RecordHistory;
 use crate::context::{Pace, use_run};
 use partitura_engine::setup::Setting;
@@ -23,7 +23,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let world = page.run(side).focus();
     html! {
         <div class="drawing" data-testid="flow">
-            <DrawingRoom view={ViewId::Flow} {side} />
+            <DrawingView view={ViewId::Flow} {side} />
             // The tools try things with simulated clients.
             if page.has_picture_tools() && !has_only_real_producers(world) {
                 <FlowTools

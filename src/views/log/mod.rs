@@ -1,7 +1,7 @@
 //! The view *Log*. Below its picture are the files of the copy that is opened, and the commands for the writers.
 
 use super::ViewProps;
-use super::drawing::DrawingRoom;
+use super::drawing::DrawingView;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::context::{Pace, use_run};
@@ -17,7 +17,7 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let has_tools = use_run(Pace::Controls).read().has_picture_tools();
     html! {
         <div class="drawing" data-testid="logs">
-            <DrawingRoom view={ViewId::Log} {side} />
+            <DrawingView view={ViewId::Log} {side} />
             if has_tools { <LogTools {side} /> }
         </div>
     }

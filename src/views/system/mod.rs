@@ -1,7 +1,7 @@
 //! The view *System*: the map of all parts, and its scenes.
 
 use super::ViewProps;
-use super::drawing::{DrawingHeader, DrawingRoom};
+use super::drawing::{DrawingHeader, DrawingView};
 use crate::board::{self, BoardTools};
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
@@ -25,7 +25,7 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
                     if is_board { <p class="board-invitation">{ "Click a part to change or connect it." }</p> }
                 </DrawingHeader>
             }
-            <DrawingRoom {view} {side} />
+            <DrawingView {view} {side} />
             if is_board { <BoardTools /> }
         </div>
     }

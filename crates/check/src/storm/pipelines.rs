@@ -29,9 +29,9 @@ const MERGER: &str = "merger";
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm pipeline");
     // One more topic with two producers may be drawn later.
-    let has_room =
+    let has_capacity =
         setup.topics.len() + 5 <= Limits::MAX_TOPICS && setup.producer_count() + 8 <= Limits::MAX_ALL_PRODUCERS;
-    if !draw.percent(PERCENT) || !has_room {
+    if !draw.percent(PERCENT) || !has_capacity {
         return;
     }
     logs::brokers(setup, &mut draw);

@@ -3,7 +3,7 @@
 use super::batch::Extras;
 use super::records::Records;
 use super::size::{
-    NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, estimate_upper_bound, has_room_for, is_full, record_bytes, write_limit,
+    NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, estimate_upper_bound, has_capacity_for, is_full, record_bytes, write_limit,
 };
 use super::{
     Batch, BatchSequence, Codec, CompressionEstimate, Content, CoordinatorRecord, Record, RetryHeaders, Timestamp,
@@ -142,7 +142,7 @@ impl BatchBuilder {
     ) -> bool {
         if self.records.is_empty() {
             self.open_for(record.key, record.value_bytes, header_bytes, dictionary);
-        } else if !has_room_for(self.write_limit, self.size_bytes, self.count(), size) {
+        } else if !has_capacity_for(self.write_limit, self.size_bytes, self.count(), size) {
             return false;
         }
         record.timestamp_delta_us = u32::try_from(now - self.base_timestamp_us).unwrap_or(u32::MAX);

@@ -95,7 +95,7 @@ pub(crate) fn write_limit(batch_size: u32, first_record_upper_bound: u32) -> u32
 ///
 /// `next_record_bytes` is the record's exact size in this batch. The first record always fits.
 #[inline]
-pub fn has_room_for(write_limit: u32, batch_bytes: u32, records: u32, next_record_bytes: u32) -> bool {
+pub fn has_capacity_for(write_limit: u32, batch_bytes: u32, records: u32, next_record_bytes: u32) -> bool {
     records == 0
         || batch_bytes
             .checked_add(next_record_bytes)
@@ -167,12 +167,12 @@ mod tests {
         let first = batch_bytes([record_bytes(0, 0, key, value, NO_HEADER_BYTES)]);
         assert_eq!((limit, first), (679, 663));
         assert!(!is_full(limit, first, 1));
-        assert!(has_room_for(limit, first, 1, 16));
-        assert!(!has_room_for(limit, first, 1, 17));
+        assert!(has_capacity_for(limit, first, 1, 16));
+        assert!(!has_capacity_for(limit, first, 1, 17));
     }
 
     #[test]
     fn the_first_record_always_fits() {
-        assert!(has_room_for(100, RECORD_BATCH_OVERHEAD, 0, 5_000));
+        assert!(has_capacity_for(100, RECORD_BATCH_OVERHEAD, 0, 5_000));
     }
 }

@@ -76,7 +76,7 @@ impl Configs {
     }
 
     /// Whether there are at most [`Configs::MAX`] with those that these entries set.
-    pub(crate) fn has_room_for(&self, entries: &[ConfigEntry]) -> bool {
+    pub(crate) fn has_capacity_for(&self, entries: &[ConfigEntry]) -> bool {
         let added = entries.iter().filter(|entry| entry.value.is_some()).count();
         added == 0 || self.0.len() + added <= Self::MAX
     }

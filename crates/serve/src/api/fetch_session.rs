@@ -58,7 +58,7 @@ impl FetchSessions {
             (epoch, Some(own)) if epoch != own.next_epoch => return Err(ResponseError::InvalidFetchSessionEpoch),
             (_, Some(own)) => (request.session_id, own),
         };
-        if !self.has_room_for(&session, request) {
+        if !self.has_capacity_for(&session, request) {
             return match request.session_epoch {
                 INITIAL_EPOCH => Ok(0),
                 _ => Err(ResponseError::FetchSessionIdNotFound),
@@ -72,7 +72,7 @@ impl FetchSessions {
         Ok(id)
     }
 
-    fn has_room_for(&self, session: &Session, request: &FetchRequest) -> bool {
+    fn has_capacity_for(&self, session: &Session, request: &FetchRequest) -> bool {
         let cached: usize = self.0.values().chain([session]).map(|own| own.partitions.len()).sum();
         let is_new = |topic: &FetchTopic, own: &FetchPartition| {
             !session

@@ -89,8 +89,11 @@ impl Consumer {
         // The tasks take turns, so that a backlog of one does not hold up the others.
         while !tasks.is_empty() && polled.is_none_or(|(records, _)| records < most) {
             tasks.retain(|slots| {
-                let has_room = polled.is_none_or(|(records, _)| records < most);
-                let Some(slot) = has_room.then(|| self.next_of_task(slots, max_idle_us, ctx)).flatten() else {
+                let has_capacity = polled.is_none_or(|(records, _)| records < most);
+                let Some(slot) = has_capacity
+                    .then(|| self.next_of_task(slots, max_idle_us, ctx))
+                    .flatten()
+                else {
                     return false;
                 };
                 let taken = self.fetcher.collect_from((slot, 1), into, &mut self.events, ctx);

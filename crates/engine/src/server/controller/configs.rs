@@ -23,7 +23,7 @@ impl Controller {
         entries.extend(removed.into_iter().cloned());
         let entries = &entries;
         let Some(first) = entries.first() else { return Ok(()) };
-        if !self.image.configs.has_room_for(entries) {
+        if !self.image.configs.has_capacity_for(entries) {
             return Err(ErrorCode::PolicyViolation);
         }
         let minimum = entries.iter().rfind(|entry| *entry.name == *MINIMUM);

@@ -40,7 +40,7 @@ impl Controller {
                 check_new_partitions(topic, (*count).into(), by_hand, &self.image)?;
                 self.check_registered(replicas.iter().flatten())?;
                 let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);
-                self.check_room(count.saturating_sub(before).into())?;
+                self.check_capacity(count.saturating_sub(before).into())?;
                 AdminRequest::CreatePartitions {
                     topic: topic.clone(),
                     count: *count,
@@ -105,7 +105,7 @@ impl Controller {
         let configs = topic.config_entries();
         self.check_entries(&configs)?;
         let partitions = topic.partitions.map_or(topic.replicas.len(), usize::from);
-        self.check_room(partitions)?;
+        self.check_capacity(partitions)?;
         let new = NewTopic {
             name: topic.name.clone(),
             partitions: partitions as u16,
@@ -221,7 +221,7 @@ impl Controller {
                 .check_tiers_with(&mut changes, self.config.has_remote_store)
                 .map_err(|message| AdminRefusal::new(ErrorCode::InvalidConfig, message))?;
         }
-        if self.image.configs.has_room_for(entries) {
+        if self.image.configs.has_capacity_for(entries) {
             return Ok(());
         }
         let message = format!("Partitura stores at most {} configs.", Configs::MAX);
@@ -236,7 +236,7 @@ impl Controller {
         }
     }
 
-    fn check_room(&self, more_partitions: usize) -> Result<(), AdminRefusal> {
+    fn check_capacity(&self, more_partitions: usize) -> Result<(), AdminRefusal> {
         let most = Limits::MAX_CLUSTER_PARTITIONS;
         let message = if self.image.partitions.len() + more_partitions > most {
             format!("A cluster of Partitura can have {most} partitions.")

@@ -182,10 +182,10 @@ impl SharePartition {
                 self.archive_missing(passed..offsets.start);
                 passed = offsets.end;
                 let (first, end) = (offsets.start.max(self.start), offsets.end.min(limits.up_to));
-                let has_room = self.acquire_again(member, (first, end), now, most, &mut acquired)
+                let has_capacity = self.acquire_again(member, (first, end), now, most, &mut acquired)
                     && (end <= self.end()
                         || self.acquire_new(member, (first.max(self.end()), end), now, most, &mut acquired));
-                if !has_room {
+                if !has_capacity {
                     return self.ranges(&acquired);
                 }
             }

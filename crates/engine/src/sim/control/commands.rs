@@ -232,7 +232,7 @@ impl World {
                 topic: topic_name,
                 unclean: *unclean,
             },
-            Command::AddPartitions(count) if !self.has_room_for(topic, *count) => {
+            Command::AddPartitions(count) if !self.has_capacity_for(topic, *count) => {
                 return self.had_no_effect(command, "all topics together can have 128 partitions");
             }
             Command::AddPartitions(count) => AdminRequest::CreatePartitions {
@@ -361,7 +361,7 @@ impl World {
     }
 
     /// Returns whether the run stays within its limit if a topic has that many partitions.
-    pub(crate) fn has_room_for(&self, topic: usize, partitions: u16) -> bool {
+    pub(crate) fn has_capacity_for(&self, topic: usize, partitions: u16) -> bool {
         let others = self.topics().filter(|other| other.topic != topic);
         let others: u16 = others.map(|other| other.partition_count()).sum();
         others.saturating_add(partitions) <= Limits::MAX_PARTITIONS

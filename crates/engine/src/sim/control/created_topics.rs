@@ -29,11 +29,11 @@ impl Setup {
     /// Adds a topic with one producer that sends nothing yet. Returns its index; `None` if it exists or has no room.
     fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<usize> {
         let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
-        let has_room = self.topics.len() < Limits::MAX_TOPICS
+        let has_capacity = self.topics.len() < Limits::MAX_TOPICS
             && self.groups.len() < Limits::MAX_GROUPS
             && self.producer_count() < Limits::MAX_ALL_PRODUCERS
             && all + partitions <= Limits::MAX_PARTITIONS;
-        if !has_room || is_internal_topic(name) || self.find_topic(name).is_some() {
+        if !has_capacity || is_internal_topic(name) || self.find_topic(name).is_some() {
             return None;
         }
         let workload = Workload {
@@ -73,7 +73,7 @@ impl World {
         let copies = copies.or(fields.number("replication.factor"));
         Ok(AdminRequest::CreateTopic(Box::new(NewTopic {
             name: name.into(),
-            partitions: self.with_room(0, partitions)?,
+            partitions: self.with_spare_capacity(0, partitions)?,
             replication_factor: copies.map_or(defaults.default_replication_factor, |copies| copies.min(255) as u8),
             replicas,
             ..NewTopic::default()
@@ -82,9 +82,9 @@ impl World {
 
     pub(crate) fn more_partitions(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         let before = self.image().topic(name).map_or(0, |(_, state)| state.partitions);
-        let count = self.with_room(before, fields.number("partitions").unwrap_or(0))?;
+        let count = self.with_spare_capacity(before, fields.number("partitions").unwrap_or(0))?;
         let is_drawn = self.setup.find_topic(name);
-        if is_drawn.is_some_and(|topic| !self.has_room_for(topic, count)) {
+        if is_drawn.is_some_and(|topic| !self.has_capacity_for(topic, count)) {
             return Err(ErrorCode::PolicyViolation);
         }
         Ok(AdminRequest::CreatePartitions {
@@ -95,10 +95,13 @@ impl World {
     }
 
     /// The number of partitions, if the cluster has room for them in place of `before`.
-    fn with_room(&self, before: u16, partitions: u64) -> Result<u16, ErrorCode> {
+    fn with_spare_capacity(&self, before: u16, partitions: u64) -> Result<u16, ErrorCode> {
         let others = (self.image().partitions.len() - usize::from(before)) as u64;
-        let has_room = partitions <= Limits::MAX_PARTITIONS.into() && others + partitions <= Limits::MAX_ALL_PARTITIONS;
-        has_room.then_some(partitions as u16).ok_or(ErrorCode::PolicyViolation)
+        let has_capacity =
+            partitions <= Limits::MAX_PARTITIONS.into() && others + partitions <= Limits::MAX_ALL_PARTITIONS;
+        has_capacity
+            .then_some(partitions as u16)
+            .ok_or(ErrorCode::PolicyViolation)
     }
 
     /// Gives a new topic its sums and its producers. One that had the same name before starts again from nothing.

@@ -31,7 +31,7 @@ struct ConsumerChannel<T> {
 }
 
 impl<T> ConsumerChannel<T> {
-    fn has_room(&self) -> bool {
+    fn has_capacity(&self) -> bool {
         self.unacked.len() < self.prefetch
     }
 }
@@ -105,7 +105,7 @@ impl<T: Copy> RabbitMqQueue<T> {
     fn settle(&mut self, consumer: usize, tag: DeliveryTag) -> Option<QueuedMessage<T>> {
         let channel = self.channels.get_mut(&consumer)?;
         let message = channel.unacked.remove(&tag)?;
-        if channel.has_room() && !self.turns.contains(&consumer) {
+        if channel.has_capacity() && !self.turns.contains(&consumer) {
             self.turns.push_back(consumer);
         }
         Some(message)
@@ -137,7 +137,11 @@ impl<T: Copy> RabbitMqQueue<T> {
         while self.ready.len() > 0
             && let Some(consumer) = self.turns.pop_front()
         {
-            let Some(channel) = self.channels.get_mut(&consumer).filter(|channel| channel.has_room()) else {
+            let Some(channel) = self
+                .channels
+                .get_mut(&consumer)
+                .filter(|channel| channel.has_capacity())
+            else {
                 continue;
             };
             let Some(message) = self.ready.pop() else { return };
@@ -150,7 +154,7 @@ impl<T: Copy> RabbitMqQueue<T> {
                 count: if self.is_quorum { message.returns } else { 0 },
             });
             // A classic queue notices a full consumer only at its next turn.
-            if channel.has_room() || !self.is_quorum {
+            if channel.has_capacity() || !self.is_quorum {
                 self.turns.push_back(consumer);
             }
         }
