@@ -78,8 +78,8 @@ fn trials(context: &RunContext) -> Vec<Trial> {
 }
 
 fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
-    shelf::names().into_iter().enumerate().map(move |(place, name)| Entry {
-        heading: (place == 0).then_some("Your files"),
+    shelf::names().into_iter().enumerate().map(move |(index, name)| Entry {
+        heading: (index == 0).then_some("Your files"),
         current: open_file.is_some() && shelf::text(&name).as_deref() == open_file,
         ..entry(name.clone(), "", MenuAction::Reopen(name))
     })

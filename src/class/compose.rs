@@ -25,10 +25,10 @@ pub(super) fn view(assignment: &Assignment) -> Html {
         let before = assignment.to_string();
         html! { <SelectField {label} {options} value="" on_choose={move |id| show(format!("{before},{id}"))} /> }
     };
-    let row = |(place, id): (usize, &&str)| {
+    let row = |(index, id): (usize, &&str)| {
         let changing = |label: &str, change: fn(&mut Vec<&'static str>, usize)| {
             let mut changed = assignment.clone();
-            change(&mut changed.0, place);
+            change(&mut changed.0, index);
             let button = button("quiet", "")
                 .label(format!("{label}: {}", title_of(id)))
                 .disabled(changed == *assignment);
@@ -36,9 +36,9 @@ pub(super) fn view(assignment: &Assignment) -> Html {
         };
         html! {
             <li>
-                <span>{ format!("{}. {}", place + 1, title_of(id)) }</span>
-                { changing("Up", |parts, place| parts.swap(place, place.saturating_sub(1))).text("Up") }
-                { changing("Remove", |parts, place| _ = parts.remove(place)).icon(Icon::Close) }
+                <span>{ format!("{}. {}", index + 1, title_of(id)) }</span>
+                { changing("Up", |parts, index| parts.swap(index, index.saturating_sub(1))).text("Up") }
+                { changing("Remove", |parts, index| _ = parts.remove(index)).icon(Icon::Close) }
             </li>
         }
     };

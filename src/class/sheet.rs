@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -> Html {
     let sheet = MarkSheet::new(marking);
-    let begins_part = |place: usize| place == 0 || sheet.columns[place - 1].part != sheet.columns[place].part;
-    let cell = |row: usize, (place, column): (usize, &MarkColumn)| {
+    let begins_part = |index: usize| index == 0 || sheet.columns[index - 1].part != sheet.columns[index].part;
+    let cell = |row: usize, (index, column): (usize, &MarkColumn)| {
         let (mark, words) = (&column.marks[row], column.words(row));
         let content = match mark {
             Mark::Failed(marks) if marks.verdicts[column.place].replay.is_some() => {
@@ -37,7 +37,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
         TableCell::new(content)
             .title(words)
             .class(class)
-            .class(begins_part(place).then_some("begins-part"))
+            .class(begins_part(index).then_some("begins-part"))
     };
     let columns = || sheet.columns.iter().enumerate();
     let mut head = vec![TableCell::heading("Name")];
@@ -46,7 +46,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
             .total_titles()
             .map(|title| TableCell::heading(title).class("total")),
     );
-    head.extend(columns().map(|(place, column)| TableCell::heading(place + 1).title(column.title.clone())));
+    head.extend(columns().map(|(index, column)| TableCell::heading(index + 1).title(column.title.clone())));
     head.extend(headings(["Notes"]));
     let rows = sheet.rows.iter().enumerate().map(|(row, own)| {
         let name = TableCell::heading(format!("{}. {}", row + 1, if hides_names { "" } else { &own.name }));
@@ -64,10 +64,10 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
             <div class="mark-sheet" role="group" aria-label="Marks" tabindex="0">
                 <DataTable {head} rows={rows.collect::<Vec<_>>()} ruled=true test_id="marks" />
             </div>
-            for (place, column) in columns() {
+            for (index, column) in columns() {
                 <div class="marks-column">
-                    if begins_part(place) { <h2>{ title_of(column.part) }</h2> }
-                    <h3>{ format!("{}. {}", place + 1, column.title) }</h3>
+                    if begins_part(index) { <h2>{ title_of(column.part) }</h2> }
+                    <h3>{ format!("{}. {}", index + 1, column.title) }</h3>
                     <p>{ column.summary() }</p>
                 </div>
             }

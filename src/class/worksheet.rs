@@ -42,7 +42,7 @@ pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
             return challenge(id, has_answers);
         };
         let steps = lesson.steps.iter().enumerate();
-        let questions = steps.filter_map(|(place, step)| Some(question(step.ask.as_ref()?, solutions.get(place))));
+        let questions = steps.filter_map(|(index, step)| Some(question(step.ask.as_ref()?, solutions.get(index))));
         Some(html! { <ol>{ for questions }</ol> })
     };
     html! {

@@ -23,9 +23,9 @@ pub fn Risks(props: &RisksProps) -> Html {
     let Progress { advice, verdicts, runs } = props.progress.clone();
     let waits_for_cures = advice.len() < report.played_ailments().len();
     let (all, done) = (report.risks.len(), verdicts.len());
-    let card = |place: usize| {
-        let key = report.risks[place].rule.title;
-        html! { <RiskCard {key} {report} {place} verdict={verdicts.get(place).cloned()} {on_leave} /> }
+    let card = |index: usize| {
+        let key = report.risks[index].rule.title;
+        html! { <RiskCard {key} {report} place={index} verdict={verdicts.get(index).cloned()} {on_leave} /> }
     };
     let on_two_hashes = dispatch.reduce_mut_callback_with(|store, is_on| {
         store.change(|session| session.choices.has_two_hashes = is_on);

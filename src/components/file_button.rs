@@ -18,6 +18,6 @@ pub fn file_button(text: &'static str, multiple: bool, on_files: &Callback<Vec<F
 
 pub fn listed(files: Option<FileList>) -> Vec<File> {
     files.map_or_else(Vec::new, |files| {
-        (0..files.length()).filter_map(|place| files.get(place)).collect()
+        (0..files.length()).filter_map(|index| files.get(index)).collect()
     })
 }

@@ -247,12 +247,12 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
 
 pub fn prose(text: &Text, glossary: &Glossary) -> Html {
     // A line can end after a term, as after any button. So the punctuation mark behind it is tied to it.
-    let mark_after = |place: usize| match (&text.0[place], text.0.get(place + 1)) {
+    let mark_after = |index: usize| match (&text.0[index], text.0.get(index + 1)) {
         (Span::Term { .. }, Some(Span::Text(words))) if words.starts_with(['.', ',', ':', ';', '?']) => &words[..1],
         _ => "",
     };
-    let part = |(place, part): (usize, &Span)| match (part, mark_after(place)) {
-        (Span::Text(words), _) if place > 0 => html! { words[mark_after(place - 1).len()..].to_owned() },
+    let part = |(index, part): (usize, &Span)| match (part, mark_after(index)) {
+        (Span::Text(words), _) if index > 0 => html! { words[mark_after(index - 1).len()..].to_owned() },
         (_, "") => span(part, glossary),
         (_, mark) => html! { <span class="tied">{ span(part, glossary) }{ mark.to_owned() }</span> },
     };

@@ -23,15 +23,15 @@ pub fn Points(
     }: &PointsProps,
 ) -> Html {
     let boxes = [use_shortcut("1"), use_shortcut("2"), use_shortcut("3")];
-    let point = |(place, (text, node)): (usize, (&str, NodeRef))| {
+    let point = |(index, (text, node)): (usize, (&str, NodeRef))| {
         let mut toggled = *made;
-        toggled.0[place] ^= true;
+        toggled.0[index] ^= true;
         html! {
             <label class="practice-point">
                 <input
-                    ref={node} type="checkbox" checked={made.0[place]} onchange={on_change.reform(move |_| toggled)}
+                    ref={node} type="checkbox" checked={made.0[index]} onchange={on_change.reform(move |_| toggled)}
                 />
-                <span>{ prose(text) }</span><kbd aria-hidden="true">{ place + 1 }</kbd>
+                <span>{ prose(text) }</span><kbd aria-hidden="true">{ index + 1 }</kbd>
             </label>
         }
     };

@@ -35,7 +35,7 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
     let notation = Notation::new(Syntax::Environment, "KAFKA_");
     let service = |name: &str, id: NodeNumber, role: &str, listener: String| {
         let zone = zones.iter().enumerate().find(|(_, zone)| zone.brokers.contains(&id));
-        let rack = zone.map(|(place, zone)| zone.name.clone().unwrap_or_else(|| format!("zone-{}", place + 1)));
+        let rack = zone.map(|(index, zone)| zone.name.clone().unwrap_or_else(|| format!("zone-{}", index + 1)));
         let own = [
             ("node.id", id.to_string()),
             (Setting::PROCESS_ROLES.name, role.to_owned()),

@@ -228,7 +228,7 @@ fn stage(
     rule: &Rule,
     case: &Case,
 ) -> Result<(Stage, Vec<Vec<NodeNumber>>), String> {
-    let (Subject::Topic(place), Check::Topic { concerns, .. }) = (case.subject, &rule.check) else {
+    let (Subject::Topic(index), Check::Topic { concerns, .. }) = (case.subject, &rule.check) else {
         let partitions = example.topics[0]
             .partitions
             .iter()
@@ -244,7 +244,7 @@ fn stage(
         let targets = stage.partitions.iter().map(leader_first).collect();
         return Ok((stage, targets));
     };
-    let topic: &TopicState = &report.state.topics[place].settled(&report.state.brokers);
+    let topic: &TopicState = &report.state.topics[index].settled(&report.state.brokers);
     // The cure is hardest on the partitions with the fewest copies in sync, also if the rule does not concern them.
     let can_be_played = |partition: &&PartitionNow| can_be_reached(&report.state, topic, partition);
     let mut by_need: Vec<&PartitionNow> = topic.partitions.iter().filter(can_be_played).collect();
@@ -292,11 +292,11 @@ impl Pair {
         };
         let at_ms = settled_ms + 100 + turn * 137;
         let client = match case.subject {
-            Subject::Client(place) => report
+            Subject::Client(index) => report
                 .cluster
                 .clients
                 .iter()
-                .nth(place)
+                .nth(index)
                 .map(|client| client.settings.clone()),
             _ => None,
         };
@@ -327,11 +327,11 @@ impl Pair {
             until_ms = until_ms.max(at_ms + seconds * 1_000);
         }
         let played = match case.subject {
-            Subject::Topic(place) => {
+            Subject::Topic(index) => {
                 format!(
                     "{} of {}",
                     count(stage.partitions.len(), "partition"),
-                    report.state.topics[place].name.as_str()
+                    report.state.topics[index].name.as_str()
                 )
             }
             _ => "a sound topic on three brokers".to_owned(),

@@ -181,7 +181,7 @@ impl Board {
 
     /// The part with that id, which is added if it is new.
     fn add(&mut self, id: PartId, home: Option<usize>) -> &mut BoardPart {
-        let place = self.parts.iter().position(|part| part.id == id).unwrap_or_else(|| {
+        let index = self.parts.iter().position(|part| part.id == id).unwrap_or_else(|| {
             self.parts.push(BoardPart {
                 id,
                 is_given: false,
@@ -189,7 +189,7 @@ impl Board {
             });
             self.parts.len() - 1
         });
-        &mut self.parts[place]
+        &mut self.parts[index]
     }
 
     fn connect(&mut self, from: PartId, to: PartId) {

@@ -83,14 +83,14 @@ impl fmt::Display for Violation {
         )?;
         // Long chains are mostly polling. The first and last lines say most.
         let cut = lines.len() > SHOWN;
-        for (place, line) in lines.iter().enumerate() {
-            if cut && (SHOWN / 2..lines.len() - SHOWN / 2).contains(&place) {
-                if place == SHOWN / 2 {
+        for (index, line) in lines.iter().enumerate() {
+            if cut && (SHOWN / 2..lines.len() - SHOWN / 2).contains(&index) {
+                if index == SHOWN / 2 {
                     write!(f, "\n  … {} more …", lines.len() - SHOWN)?;
                 }
                 continue;
             }
-            let because = if place == 0 { "" } else { "because " };
+            let because = if index == 0 { "" } else { "because " };
             write!(f, "\n  {because}{line}")?;
         }
         Ok(())

@@ -28,10 +28,10 @@ pub(crate) struct Args {
 
 pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
     let mut marking = Marking::default();
-    for (place, input) in args.inputs.iter().enumerate() {
+    for (index, input) in args.inputs.iter().enumerate() {
         let (source, text) = match input.as_str() {
             "-" => ("The input".to_owned(), read(std::io::stdin())),
-            link if link.contains("#hand-in") => (format!("Argument {}", place + 1), Ok(link.to_owned())),
+            link if link.contains("#hand-in") => (format!("Argument {}", index + 1), Ok(link.to_owned())),
             path => (path.to_owned(), std::fs::File::open(path).and_then(read)),
         };
         match text {

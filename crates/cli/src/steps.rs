@@ -38,9 +38,9 @@ pub(crate) fn steps(args: &Args) -> Result<(), Failure> {
 
 fn played(scenario: &Scenario) -> Vec<Step> {
     let mut world = World::new(&scenario.setup);
-    let state_at = |(place, step): (usize, &partitura_lesson::Step)| {
+    let state_at = |(index, step): (usize, &partitura_lesson::Step)| {
         world.run_until(step.at_us);
-        Step::of(place + 1, step.title.clone(), world.focus(&step.selection))
+        Step::of(index + 1, step.title.clone(), world.focus(&step.selection))
     };
     scenario.steps.iter().enumerate().map(state_at).collect()
 }

@@ -63,6 +63,6 @@ pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
 
 /// The first item that is there for the second time.
 pub(crate) fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
-    let place = (1..items.len()).find(|place| items[..*place].contains(&items[*place]))?;
-    Some(&items[place])
+    let index = (1..items.len()).find(|index| items[..*index].contains(&items[*index]))?;
+    Some(&items[index])
 }

@@ -4,9 +4,9 @@
 /// `:`, exactly as wide as that after `=`, and otherwise not padded. Rows have `|`-free cells in the same order.
 pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
     let (mut header, mut widths) = (Vec::new(), Vec::new());
-    for (place, column) in columns.split('|').enumerate() {
+    for (index, column) in columns.split('|').enumerate() {
         let (name, least) = column.split_once([':', '=']).unwrap_or((column, "0"));
-        let longest = if column.contains(':') { longest(rows, place) } else { 0 };
+        let longest = if column.contains(':') { longest(rows, index) } else { 0 };
         header.push(name.to_owned());
         widths.push(longest.max(least.parse().unwrap_or(0)));
     }
@@ -16,7 +16,7 @@ pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
 /// A table with tabs (`ToolsUtils.prettyPrintTable`). `columns` has spaces between the names.
 pub(crate) fn tabbed(columns: &str, rows: &[Vec<String>]) -> String {
     let header: Vec<String> = columns.split(' ').map(str::to_owned).collect();
-    let width = |(place, name): (usize, &String)| longest(rows, place).max(name.len());
+    let width = |(index, name): (usize, &String)| longest(rows, index).max(name.len());
     let widths: Vec<usize> = header.iter().enumerate().map(width).collect();
     lines(&header, rows, &widths, "\t", "\t\n")
 }
@@ -31,17 +31,17 @@ pub(crate) fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
 }
 
-fn longest(rows: &[Vec<String>], place: usize) -> usize {
-    let cells = rows.iter().filter_map(|row| row.get(place));
+fn longest(rows: &[Vec<String>], index: usize) -> usize {
+    let cells = rows.iter().filter_map(|row| row.get(index));
     cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
 }
 
 fn lines(header: &Vec<String>, rows: &[Vec<String>], widths: &[usize], between: &str, end: &str) -> String {
     let mut text = String::new();
     for row in [header].into_iter().chain(rows) {
-        for (place, width) in widths.iter().enumerate() {
-            let cell = row.get(place).map_or("", String::as_str);
-            text += &format!("{cell:width$}{}", if place + 1 == widths.len() { end } else { between });
+        for (index, width) in widths.iter().enumerate() {
+            let cell = row.get(index).map_or("", String::as_str);
+            text += &format!("{cell:width$}{}", if index + 1 == widths.len() { end } else { between });
         }
     }
     text

@@ -33,8 +33,8 @@ impl PathData {
 
     /// Adds straight lines through the points.
     pub fn add_lines(&mut self, points: &[(f64, f64)]) {
-        for (place, (x, y)) in points.iter().enumerate() {
-            self.add(if place == 0 { 'M' } else { 'L' }, &[*x, *y]);
+        for (index, (x, y)) in points.iter().enumerate() {
+            self.add(if index == 0 { 'M' } else { 'L' }, &[*x, *y]);
         }
     }
 
@@ -63,10 +63,10 @@ impl PathData {
     /// Lines with round corners.
     pub fn rounded(points: &[Point], radius: f64) -> Self {
         let mut path = Self::default();
-        for (place, point) in points.iter().enumerate() {
-            let (Some(before), Some(after)) = (place.checked_sub(1).map(|place| points[place]), points.get(place + 1))
+        for (index, point) in points.iter().enumerate() {
+            let (Some(before), Some(after)) = (index.checked_sub(1).map(|index| points[index]), points.get(index + 1))
             else {
-                path.add(if place == 0 { 'M' } else { 'L' }, &[point.x, point.y]);
+                path.add(if index == 0 { 'M' } else { 'L' }, &[point.x, point.y]);
                 continue;
             };
             let near = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
@@ -87,11 +87,11 @@ impl PathData {
     /// An area along level curves through these points. Each has the width of the area there.
     pub fn add_ribbon(&mut self, points: &[(Point, f64)]) {
         for side in [-0.5, 0.5] {
-            let along = |place: usize| points[if side < 0.0 { place } else { points.len() - 1 - place }];
+            let along = |index: usize| points[if side < 0.0 { index } else { points.len() - 1 - index }];
             let (first, width) = along(0);
             self.add(if side < 0.0 { 'M' } else { 'L' }, &[first.x, first.y + side * width]);
-            for place in 1..points.len() {
-                let ((from, from_width), (to, to_width)) = (along(place - 1), along(place));
+            for index in 1..points.len() {
+                let ((from, from_width), (to, to_width)) = (along(index - 1), along(index));
                 // On a slope the two edges move apart sideways, so that the ribbon keeps its width.
                 let slope = ((to.y - from.y) / (to.x - from.x)).clamp(-1.1, 1.1);
                 let most = (to.x - from.x).abs() / 4.0;

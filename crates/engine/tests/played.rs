@@ -60,12 +60,12 @@ pub(crate) fn committed(world: &World, topic: &str) -> Vec<Stored> {
         let log = replica.log();
         let entries = log.entries_between(0, log.last_stable(replica.high_watermark()));
         for entry in entries.filter(|entry| !log.is_aborted(entry)) {
-            stored.extend(entry.batch.records().iter().enumerate().map(|(place, record)| Stored {
+            stored.extend(entry.batch.records().iter().enumerate().map(|(index, record)| Stored {
                 partition,
                 key: record.key.map_or(String::new(), |key| texts.key_text(key).to_string()),
                 subject: texts.key_text(record.subject).to_string(),
                 sequence: record.sequence,
-                timestamp: entry.batch.timestamp_at(place),
+                timestamp: entry.batch.timestamp_at(index),
             }));
         }
     }

@@ -255,11 +255,11 @@ fn a_new_leader_knows_which_records_are_finished() {
         .cloned()
         .unwrap();
     assert!(busiest.start > 50, "{busiest:?}");
-    let place = usize::from(busiest.partition);
-    let leader = world.first().view().partitions[place].leader.unwrap();
+    let index = usize::from(busiest.partition);
+    let leader = world.first().view().partitions[index].leader.unwrap();
     act(&mut world, &format!("crash:{leader}"));
     world.run_until(46 * SECOND);
-    assert_ne!(world.first().view().partitions[place].leader, Some(leader));
+    assert_ne!(world.first().view().partitions[index].leader, Some(leader));
     finish(&mut world);
     let again = observe(&world, "share_processed_again");
     assert!(again < 20, "only what was out: {again}");

@@ -39,7 +39,7 @@ impl HandIn {
     /// Each hand-in in a text, or what is wrong with it: `line 3 (Anna): …`. Other links of the page are mistakes.
     pub(crate) fn all_in(text: &str) -> Vec<Result<Self, String>> {
         let (text, mut found, mut line) = (unescaped(text), Vec::new(), 1);
-        for (place, piece) in text.split('#').enumerate() {
+        for (index, piece) in text.split('#').enumerate() {
             if let Some(rest) = piece.strip_prefix(&START[1..]) {
                 let name = rest.split([';', '\n']).next().unwrap_or_default();
                 let name = form_urlencoded::parse(name.as_bytes())
@@ -49,7 +49,7 @@ impl HandIn {
                     Self::read(rest)
                         .map_err(|problem| format!("line {line} ({}): {problem}", name.unwrap_or_default())),
                 );
-            } else if place > 0
+            } else if index > 0
                 && ["v1;", "v1z;", "assignment", "hand"]
                     .iter()
                     .any(|start| piece.starts_with(start))

@@ -100,8 +100,8 @@ impl Marking {
 
     /// Takes what [`DesignMarks::new`] has said about one of them.
     pub fn mark(&mut self, challenge: &str, file: &str, marks: Result<DesignMarks, String>) {
-        if let Some(place) = self.find(challenge, file) {
-            self.designs[place].marks = Some(marks.map(Rc::new));
+        if let Some(index) = self.find(challenge, file) {
+            self.designs[index].marks = Some(marks.map(Rc::new));
         }
     }
 

@@ -107,8 +107,8 @@ fn a_damaged_entry_is_named_and_the_others_are_read() {
 #[test]
 fn a_changed_letter_never_gives_another_hand_in() {
     let link = link("Anna", &[Given::Choice(1)], GOOD);
-    for place in 0..link.len() {
-        let changed = marking(&format!("{}x{}", &link[..place], &link[place + 1..]));
+    for index in 0..link.len() {
+        let changed = marking(&format!("{}x{}", &link[..index], &link[index + 1..]));
         assert!(
             changed.hand_ins == marking(&link).hand_ins || changed.hand_ins.is_empty() && changed.problems.len() == 1
         );

@@ -14,42 +14,42 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
         return name.to_owned();
     }
     let last = letters.len() - 1;
-    let differences: Vec<usize> = differences(name, others).map(|place| place.min(last)).collect();
-    if differences.iter().all(|place| place + 1 < most) {
+    let differences: Vec<usize> = differences(name, others).map(|index| index.min(last)).collect();
+    if differences.iter().all(|index| index + 1 < most) {
         return shortened(name, most);
     }
     let mut is_kept = vec![false; letters.len()];
     let mut length = 1;
-    let mut keep = |place: usize| {
+    let mut keep = |index: usize| {
         // A gap is one `…`. A character splits its gap, shortens it, or closes it.
         let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));
-        let longer = length + is_gap(place.wrapping_sub(1)) + is_gap(place + 1);
-        if !is_kept[place] && longer <= most {
-            (is_kept[place], length) = (true, longer);
+        let longer = length + is_gap(index.wrapping_sub(1)) + is_gap(index + 1);
+        if !is_kept[index] && longer <= most {
+            (is_kept[index], length) = (true, longer);
         }
     };
     let is_word = |from: usize, to: usize| {
         let part = letters.get(from..to);
         part.is_some_and(|part| part.iter().all(|letter| letter.is_alphanumeric()))
     };
-    differences.iter().for_each(|place| keep(*place));
+    differences.iter().for_each(|index| keep(*index));
     for distance in 1..=WORD {
-        for &place in &differences {
-            if place >= distance && is_word(place - distance, place) {
-                keep(place - distance);
+        for &index in &differences {
+            if index >= distance && is_word(index - distance, index) {
+                keep(index - distance);
             }
             // The rest of an early word comes with the start of the name, if there is room.
-            if place >= most / 2 && is_word(place + 1, place + distance + 1) {
-                keep(place + distance);
+            if index >= most / 2 && is_word(index + 1, index + distance + 1) {
+                keep(index + distance);
             }
         }
     }
     (0..most).for_each(keep);
     let mut short = String::new();
-    for (place, letter) in letters.iter().enumerate() {
-        if is_kept[place] {
+    for (index, letter) in letters.iter().enumerate() {
+        if is_kept[index] {
             short.push(*letter);
-        } else if place == 0 || is_kept[place - 1] {
+        } else if index == 0 || is_kept[index - 1] {
             short.push('…');
         }
     }

@@ -177,17 +177,17 @@ impl Pattern {
         let mut rest = record.strip_suffix(self.after.as_bytes())?;
         // One field takes the text that the others leave: the value, or else the key.
         let (open, last) = (self.open_field(), self.parts.len() - 1);
-        for (place, part) in self.parts.iter().enumerate() {
+        for (index, part) in self.parts.iter().enumerate() {
             rest = rest.strip_prefix(part.before.as_bytes())?;
             if part.what == FieldKind::Count {
                 rest = rest.trim_ascii_start();
             }
-            let end = match place {
-                place if place == last => rest.len(),
-                place if place == open => self.end_of_open(place, rest)?,
-                place => self.end_of(place, rest)?,
+            let end = match index {
+                index if index == last => rest.len(),
+                index if index == open => self.end_of_open(index, rest)?,
+                index => self.end_of(index, rest)?,
             };
-            (cells[place], rest) = rest.split_at(end);
+            (cells[index], rest) = rest.split_at(end);
         }
         let fits = |(part, cell): (&Part, &&[u8])| !part.what.is_number() || is_number(cell);
         self.parts.iter().zip(&cells).all(fits).then_some(cells)
@@ -195,9 +195,9 @@ impl Pattern {
 
     /// Returns the end of the field that takes the text that the others leave. `rest` begins with this field. The
     /// fields behind it are found from the end of the record, unless it is JSON, whose end can be found directly.
-    fn end_of_open(&self, place: usize, rest: &[u8]) -> Option<usize> {
-        let behind = &self.parts[place + 1..];
-        let is_json = self.parts[place].what == FieldKind::JsonValue;
+    fn end_of_open(&self, index: usize, rest: &[u8]) -> Option<usize> {
+        let behind = &self.parts[index + 1..];
+        let is_json = self.parts[index].what == FieldKind::JsonValue;
         let json = value_end(rest).filter(|end| is_json && rest[*end..].starts_with(behind[0].before.as_bytes()));
         json.or_else(|| {
             let texts = behind.iter().rev().map(|part| part.before.as_bytes());
@@ -213,18 +213,18 @@ impl Pattern {
         value.unwrap_or(self.parts.len() - 1)
     }
 
-    /// Returns the end of the field at that place; `rest` begins with this field.
-    fn end_of(&self, place: usize, rest: &[u8]) -> Option<usize> {
-        let next = self.parts[place + 1].before.as_bytes();
+    /// Returns the end of the field at that index; `rest` begins with this field.
+    fn end_of(&self, index: usize, rest: &[u8]) -> Option<usize> {
+        let next = self.parts[index + 1].before.as_bytes();
         let ends_at = |end: &usize| rest[*end..].starts_with(next);
-        match self.parts[place].what {
+        match self.parts[index].what {
             what if what.is_number() => Some(number(rest)).filter(ends_at),
             FieldKind::Timestamp => Some(timestamp(rest)).filter(ends_at).or_else(|| find(rest, next)),
             FieldKind::Headers => headers(rest, next),
             FieldKind::Key => {
                 let whole = value_end(rest).filter(ends_at);
                 let before_json = || {
-                    let is_json = self.parts[place + 1].what == FieldKind::JsonValue;
+                    let is_json = self.parts[index + 1].what == FieldKind::JsonValue;
                     let starts = |at: &usize| matches!(rest.get(at + next.len()), Some(b'{' | b'['));
                     is_json.then(|| find_all(rest, next).find(starts)).flatten()
                 };
@@ -381,17 +381,17 @@ mod tests {
     }
 
     fn key(pattern: &str, record: &str) -> Option<String> {
-        let place = Pattern::parse(pattern)
+        let index = Pattern::parse(pattern)
             .unwrap()
             .fields()
             .position(|what| what == FieldKind::Key);
-        cut(pattern, record)?.into_iter().nth(place?)
+        cut(pattern, record)?.into_iter().nth(index?)
     }
 
     #[test]
     fn the_list_of_fields_is_in_the_order_of_their_numbers() {
-        for (place, (what, letter, _)) in FieldKind::ALL.into_iter().enumerate() {
-            assert_eq!((what as usize, FieldKind::from_letter(letter)), (place, Some(what)));
+        for (index, (what, letter, _)) in FieldKind::ALL.into_iter().enumerate() {
+            assert_eq!((what as usize, FieldKind::from_letter(letter)), (index, Some(what)));
         }
     }
 

@@ -240,8 +240,8 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
         .filter(|n| is_no_chance(**n / 2, seen.len(), 1000))
     {
         let by_client: Vec<_> = clients.iter().map(|client| (*client, places(*client, *n))).collect();
-        for (place, (one, of_one)) in by_client.iter().enumerate() {
-            if let Some((other, _)) = by_client[place + 1..]
+        for (index, (one, of_one)) in by_client.iter().enumerate() {
+            if let Some((other, _)) = by_client[index + 1..]
                 .iter()
                 .find(|(_, of_other)| explain(of_one, of_other))
             {

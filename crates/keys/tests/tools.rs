@@ -129,7 +129,7 @@ const PLAIN: Console = Console {
 impl Console {
     fn write(&self, records: &[Record], value: impl Fn(usize) -> String) -> String {
         let mut text = String::new();
-        for (place, record) in records.iter().enumerate() {
+        for (index, record) in records.iter().enumerate() {
             let mut fields = Vec::new();
             if self.timestamp {
                 fields.push(format!("CreateTime:{}", record.at_ms));
@@ -160,7 +160,7 @@ impl Console {
             }
             fields.push(record.key.clone().unwrap_or(self.null.to_owned()));
             if self.value {
-                fields.push(value(place));
+                fields.push(value(index));
             }
             text += &(fields.join(self.separator) + self.line_separator);
         }
@@ -315,8 +315,8 @@ fn messages_of_the_console_consumer_are_not_records() {
 #[test]
 fn values_may_contain_line_ends() {
     let records = records(cart);
-    let pretty = |place: usize| format!("{{\n  \"total\": {place},\n  \"items\": [\n    {{\"a\": \"x, y\"}}\n  ]\n}}");
-    let text = |place: usize| format!("first line {place}\nsecond line\n");
+    let pretty = |index: usize| format!("{{\n  \"total\": {index},\n  \"items\": [\n    {{\"a\": \"x, y\"}}\n  ]\n}}");
+    let text = |index: usize| format!("first line {index}\nsecond line\n");
     for console in [
         PLAIN,
         Console {
@@ -391,8 +391,8 @@ fn many_kinds_of_keys_are_read() {
 /// The output of kcat with `-f`. A missing key is written as an empty text, or as `NULL` with `-Z`.
 fn kcat(format: &str, records: &[Record], null: &str, value: impl Fn(usize) -> String) -> String {
     let mut text = String::new();
-    for (place, record) in records.iter().enumerate() {
-        let (value, key) = (value(place), record.key.clone().unwrap_or(null.to_owned()));
+    for (index, record) in records.iter().enumerate() {
+        let (value, key) = (value(index), record.key.clone().unwrap_or(null.to_owned()));
         let headers: Vec<String> = record
             .headers
             .iter()
@@ -519,7 +519,7 @@ fn json_is_read_in_any_arrangement() {
                 let objects: Vec<String> = records
                     .iter()
                     .enumerate()
-                    .map(|(place, record)| object(record, place, names, null, space))
+                    .map(|(index, record)| object(record, index, names, null, space))
                     .collect();
                 for (begin, between, end) in [
                     ("", "\n", "\n"),
@@ -581,10 +581,10 @@ fn csv_of_web_consoles_and_spreadsheets_is_read() {
                     } else {
                         String::new()
                     };
-                    for (place, record) in records.iter().enumerate() {
+                    for (index, record) in records.iter().enumerate() {
                         let (offset, partition) = (record.offset.to_string(), record.partition.to_string());
                         let key = record.key.as_deref().unwrap_or("");
-                        text += &row([&json(place), &offset, key, &partition, &record.at_ms.to_string()]);
+                        text += &row([&json(index), &offset, key, &partition, &record.at_ms.to_string()]);
                     }
                     check(&format!("{separator:?} {quote_all} {header}"), &text, cart, true, true);
                     let with_line = format!("sep={separator}{line_end}{text}");

@@ -20,7 +20,7 @@ fn place_of(id: &str) -> Option<usize> {
 /// The question of a built-in scenario, or its title if it has no question.
 #[must_use]
 pub fn question_of(id: &str) -> Option<&'static str> {
-    place_of(id).map(|place| QUESTIONS[place])
+    place_of(id).map(|index| QUESTIONS[index])
 }
 
 impl Scenario {
@@ -31,14 +31,14 @@ impl Scenario {
     /// Never, unless its file was broken when this was compiled; a test reads all of them.
     #[must_use]
     pub fn built_in(id: &str) -> Option<Self> {
-        let Some(place) = place_of(id) else {
+        let Some(index) = place_of(id) else {
             return crate::challenge::built_in(id);
         };
-        let file = BUILT_IN[place].1;
+        let file = BUILT_IN[index].1;
         if file.is_empty() {
-            return READ[place].get().cloned();
+            return READ[index].get().cloned();
         }
-        let read = READ[place].get_or_init(|| {
+        let read = READ[index].get_or_init(|| {
             let read = Self::parse(file);
             read.unwrap_or_else(|error| panic!("invariant scenario-is-valid: {id}.toml:{error}"))
         });
@@ -51,8 +51,8 @@ impl Scenario {
     pub fn take_in(id: &str, file: &str) -> bool {
         let read = Self::parse(file).ok().filter(|scenario| scenario.id == id);
         match (place_of(id), read) {
-            (Some(place), Some(scenario)) => {
-                READ[place].get_or_init(|| scenario);
+            (Some(index), Some(scenario)) => {
+                READ[index].get_or_init(|| scenario);
                 true
             }
             _ => false,

@@ -111,9 +111,9 @@ impl Glossary {
             places.push((self.terms.len(), value));
             self.terms.push((term, Text::default()));
         }
-        for (place, value) in places {
+        for (index, value) in places {
             if let Ok(text) = self.paragraph(value, faults) {
-                self.terms[place].1 = text;
+                self.terms[index].1 = text;
             }
         }
         self

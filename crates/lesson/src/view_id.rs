@@ -63,8 +63,8 @@ impl ViewId {
     #[must_use]
     pub fn neighbour(self, is_nearer: bool) -> Self {
         let (count, main_view) = (Self::MAIN.len(), self.main_view());
-        let place = Self::MAIN.iter().position(|view| *view == main_view).unwrap_or(0);
-        Self::MAIN[(place + if is_nearer { 1 } else { count - 1 }) % count]
+        let index = Self::MAIN.iter().position(|view| *view == main_view).unwrap_or(0);
+        Self::MAIN[(index + if is_nearer { 1 } else { count - 1 }) % count]
     }
 
     /// Its name in links, in lower case: `brokers`.

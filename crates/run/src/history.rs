@@ -96,8 +96,8 @@ impl History {
             }
         }
         // Some marks are found out later, and belong to an earlier moment.
-        let place = self.marks.partition_point(|before| before.at_us <= mark.at_us);
-        self.marks.insert(place, mark);
+        let index = self.marks.partition_point(|before| before.at_us <= mark.at_us);
+        self.marks.insert(index, mark);
     }
 
     /// Lets a drag of a slider leave one mark. If the last mark is an action of the person at `now`, it replaces the

@@ -38,13 +38,13 @@ impl MeasureChange {
             measures.iter().map(read).collect::<Vec<u64>>()
         });
         let mut changes: Vec<(f64, Unit, Self)> = Vec::new();
-        for (place, measure) in measures.iter().enumerate() {
-            let (name, before, after) = (measure.name.to_owned(), before[place], after[place]);
+        for (index, measure) in measures.iter().enumerate() {
+            let (name, before, after) = (measure.name.to_owned(), before[index], after[index]);
             // Several measures count the same records in most runs.
             let is_known =
                 |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;
             if before != after && !changes.iter().any(is_known) {
-                let usual = (before as f64 - earlier[place] as f64) * clip_us as f64 / earlier_us.max(1) as f64;
+                let usual = (before as f64 - earlier[index] as f64) * clip_us as f64 / earlier_us.max(1) as f64;
                 let change = Self { name, before, after };
                 changes.push((change.weight(usual), measure.unit, change));
             }

@@ -42,10 +42,10 @@ pub fn RealKafkaDialog() -> Html {
     let Some(file) = state.files.get(state.shown) else {
         return Html::default();
     };
-    let choice = |(place, file): (usize, &DesignFile)| {
-        let show = dispatch.reduce_mut_callback(move |state| state.shown = place);
+    let choice = |(index, file): (usize, &DesignFile)| {
+        let show = dispatch.reduce_mut_callback(move |state| state.shown = index);
         button("ghost mono", "")
-            .pressed(place == state.shown)
+            .pressed(index == state.shown)
             .on(show)
             .text(file.name.clone())
     };

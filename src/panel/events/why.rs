@@ -26,8 +26,8 @@ pub struct WhyProps {
 #[partitura_component::component]
 pub fn WhyPanel(props: &WhyProps) -> Html {
     let why = &props.explanation.why;
-    let links = why.links.iter().enumerate().map(|(place, link)| match link {
-        ChainLink::Cause(cause) => told(cause, place == 0, props),
+    let links = why.links.iter().enumerate().map(|(index, link)| match link {
+        ChainLink::Cause(cause) => told(cause, index == 0, props),
         ChainLink::Fold { events, from_us, same } => {
             let what = if *same { "more of the same" } else { "more events" };
             html! {

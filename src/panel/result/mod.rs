@@ -155,13 +155,13 @@ fn view(props: &Shown) -> Html {
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
         .enumerate()
-        .filter(|(place, (line, now))| {
-            let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*place]);
+        .filter(|(index, (line, now))| {
+            let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.metrics[*index]);
             (line.is_always_shown(props.has_regions) && !(props.is_real_group && line.needs_application()))
                 || before > 0
                 || *now > 0
         })
-        .map(|(place, (line, now))| row(props, place, line, now))
+        .map(|(index, (line, now))| row(props, index, line, now))
         .collect();
     let class = classes!(props.kept.is_some().then_some("two"));
     let trials = html! {
@@ -202,7 +202,7 @@ fn head(props: &Shown) -> Vec<TableCell> {
     ]
 }
 
-fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> TableRow {
+fn row(props: &Shown, index: usize, line: &'static ResultLine, now: u64) -> TableRow {
     let id = format!("ledger-{}", line.measure.name);
     let count = match line.column {
         Some(column) => {
@@ -226,7 +226,7 @@ fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Tabl
     let is_fault = line.is_fault(now, props.intended) || line.measure == Measure::UNPROCESSED && props.has_growing_lag;
     let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
-    let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.metrics[place]) else {
+    let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.metrics[index]) else {
         return TableRow::new([name, count]);
     };
     let first = metric(line, before).test_id(format!("ledger-first-{}", line.measure.name));

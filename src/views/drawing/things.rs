@@ -186,11 +186,11 @@ fn thing_of(event: &Event) -> Option<(Element, String)> {
     Some((element, id))
 }
 
-fn move_focus(host: &NodeRef, place: usize) {
+fn move_focus(host: &NodeRef, index: usize) {
     let areas = host
         .cast::<Element>()
         .and_then(|host| host.query_selector_all("rect").ok());
-    let area = areas.and_then(|areas| areas.item(place as u32));
+    let area = areas.and_then(|areas| areas.item(index as u32));
     if let Some(area) = area.and_then(|area| area.dyn_into::<SvgElement>().ok()) {
         let _ = area.focus();
     }

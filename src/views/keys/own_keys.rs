@@ -99,8 +99,8 @@ impl Explorer {
         let fields: &[FieldGuess] = self.guess.as_ref().map_or(&[], |guess| &guess.fields);
         let format = place_of(&layout.format);
         let on_format = ctx.link().callback(|event: Event| {
-            let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let chosen = FORMATS.get(place.max(0) as usize).map(|(format, _)| format.clone());
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            let chosen = FORMATS.get(index.max(0) as usize).map(|(format, _)| format.clone());
             let by_pattern = || Pattern::parse("%k\\t%s").map_or(Format::List, Format::Pattern);
             ExplorerMsg::Read(LayoutChoice::As(chosen.unwrap_or_else(by_pattern)))
         });
@@ -112,8 +112,8 @@ impl Explorer {
         });
         let written = layout.clone();
         let on_encoding = ctx.link().callback(move |event: Event| {
-            let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let encoding = KeyEncoding::ALL.get(place.max(0) as usize).copied().unwrap_or_default();
+            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            let encoding = KeyEncoding::ALL.get(index.max(0) as usize).copied().unwrap_or_default();
             let mut layout = written.clone();
             layout.key_form.encoding = encoding;
             ExplorerMsg::Read(LayoutChoice::By(layout))
@@ -122,7 +122,7 @@ impl Explorer {
             let (layout, fields) = (layout.clone(), fields.to_vec());
             ctx.link().callback(move |event: Event| {
                 let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-                let field = value.parse::<usize>().ok().and_then(|place| fields.get(place));
+                let field = value.parse::<usize>().ok().and_then(|index| fields.get(index));
                 let mut layout = layout.clone();
                 to(&mut layout, field.map(|field| field.field.clone()));
                 ExplorerMsg::Read(LayoutChoice::Fields(layout))
@@ -140,8 +140,8 @@ impl Explorer {
                 <label>
                     { "Format" }
                     <select class="field" data-testid="keys-format" onchange={on_format}>
-                        { for format_names().enumerate().map(|(place, name)| html! {
-                            <option selected={place == format}>{ name }</option>
+                        { for format_names().enumerate().map(|(index, name)| html! {
+                            <option selected={index == format}>{ name }</option>
                         }) }
                     </select>
                 </label>
@@ -360,13 +360,13 @@ pub(super) fn encoding_names(encoding: KeyEncoding) -> [&'static str; 2] {
 
 fn select(id: &'static str, fields: &[FieldGuess], now: Option<&Field>, none: bool, on: yew::Callback<Event>) -> Html {
     let is_known = fields.iter().any(|field| Some(&field.field) == now);
-    let option = |(place, field): (usize, &FieldGuess)| {
+    let option = |(index, field): (usize, &FieldGuess)| {
         let mut text = shortened(&field.name, 24);
         if let Some(sample) = field.samples.first() {
             text.push_str(": ");
             text.push_str(&shortened(sample, 20));
         }
-        html! { <option value={place.to_string()} selected={Some(&field.field) == now}>{ text }</option> }
+        html! { <option value={index.to_string()} selected={Some(&field.field) == now}>{ text }</option> }
     };
     html! {
         <select class="field" data-testid={id} onchange={on}>

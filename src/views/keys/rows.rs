@@ -109,13 +109,13 @@ fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32
     let many = metrics.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
     let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), metrics.fair_at);
-    let row = |(place, one): (usize, &PartitionLoad)| {
-        let place = place as u32;
+    let row = |(index, one): (usize, &PartitionLoad)| {
+        let index = index as u32;
         let was = before
-            .filter(|(was, _)| *was == place && Some(place) != here)
+            .filter(|(was, _)| *was == index && Some(index) != here)
             .map(|(_, of)| of);
-        let symptom = html! { if is_of_run { <RunSymptom partition={u16::try_from(place).ok()} /> } };
-        row(place, one, key, Some(place) == here, was, many, symptom)
+        let symptom = html! { if is_of_run { <RunSymptom partition={u16::try_from(index).ok()} /> } };
+        row(index, one, key, Some(index) == here, was, many, symptom)
     };
     html! {
         <ol {class} {style} data-testid="keys-rows" aria-label="Partitions">
@@ -125,7 +125,7 @@ fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32
     }
 }
 
-fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
+fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, symptom: Html) -> Html {
     let word = match row.heat {
         Heat::Cool => "",
         Heat::Warm => "warm",
@@ -133,11 +133,11 @@ fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
     };
     html! {
         <li
-            key={place}
+            key={index}
             class={classes!("keys-row", word, here.then_some("here"), was.map(|_| "was"))}
-            data-testid={format!("keys-P{place}")}
+            data-testid={format!("keys-P{index}")}
         >
-            <span class="keys-p">{ "P" }{ place }</span>
+            <span class="keys-p">{ "P" }{ index }</span>
             <span class="mono keys-share">{ &row.share }</span>
             <span class="keys-bar"><i style={format!("width: {}%", row.bar)}></i></span>
             <span class="keys-over mono">{ &row.over }<small>{ word }</small></span>

@@ -29,8 +29,8 @@ pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -
         );
         return band("share", "Share groups", ABOUT, content);
     }
-    let first = |place: usize| points && place == 0;
-    html! { <>{ for bands.iter().enumerate().map(|(place, one)| share(one, first(place), on)) }</> }
+    let first = |index: usize| points && index == 0;
+    html! { <>{ for bands.iter().enumerate().map(|(index, one)| share(one, first(index), on)) }</> }
 }
 
 fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {

@@ -146,11 +146,11 @@ impl Clients {
 
     pub(crate) fn add_files(&mut self, files: impl IntoIterator<Item = ClientFile>) {
         for file in files {
-            // Lines change the client before them, so their place matters.
+            // Lines change the client before them, so their index matters.
             match self.files.iter().position(|known| file.replaces(known)) {
-                Some(place) if file.part != FilePart::Lines => self.files[place] = file,
-                Some(place) => {
-                    self.files.remove(place);
+                Some(index) if file.part != FilePart::Lines => self.files[index] = file,
+                Some(index) => {
+                    self.files.remove(index);
                     self.files.push(file);
                 }
                 None => self.files.push(file),
@@ -177,9 +177,9 @@ impl Clients {
             let file = application.files[0];
             for mut client in application.clients(&choice) {
                 let usual: &mut Option<usize> = &mut last_usual[usize::from(client.settings.role == Role::Consumer)];
-                if let (FilePart::Lines, Some(place)) = (file.part, *usual) {
+                if let (FilePart::Lines, Some(index)) = (file.part, *usual) {
                     for (name, value) in client.settings.iter() {
-                        clients[place].settings.put(name, Some(value.clone()));
+                        clients[index].settings.put(name, Some(value.clone()));
                     }
                     continue;
                 }

@@ -126,10 +126,10 @@ impl Group {
 
 /// Keeps the last two readings. One that is pasted again counts once. One that lacks partitions is dropped.
 fn add_reading(tables: &mut Vec<OffsetTable>, table: OffsetTable) {
-    let place = tables.partition_point(|known| compare_progress(known, &table).is_lt());
-    match tables.get_mut(place) {
+    let index = tables.partition_point(|known| compare_progress(known, &table).is_lt());
+    match tables.get_mut(index) {
         Some(known) if compare_progress(known, &table).is_eq() => known.extend(table),
-        _ => tables.insert(place, table),
+        _ => tables.insert(index, table),
     }
     // Rates of some partitions would pass for those of the topic.
     if let Some(fullest) = tables.iter().max_by_key(|table| table.len()) {

@@ -109,10 +109,10 @@ impl Subject {
     /// Its name in a sentence.
     pub fn label(self, cluster: &Cluster, state: &ClusterState) -> String {
         match self {
-            Subject::Topic(place) => state.topics[place].name.as_str().to_owned(),
+            Subject::Topic(index) => state.topics[index].name.as_str().to_owned(),
             Subject::Brokers => "the brokers".to_owned(),
             Subject::Controllers => "the controllers".to_owned(),
-            Subject::Client(place) => cluster.clients.iter().nth(place).map(words::client).unwrap_or_default(),
+            Subject::Client(index) => cluster.clients.iter().nth(index).map(words::client).unwrap_or_default(),
             Subject::Librdkafka => "the producers with librdkafka".to_owned(),
         }
     }
@@ -152,14 +152,14 @@ impl Change {
 impl Cure {
     /// What is different at its end: `3 copies`, `min.insync.replicas=2`.
     pub fn changes(&self) -> Vec<String> {
-        let is_set_again = |place: usize, name: &str| {
-            self.steps[place + 1..]
+        let is_set_again = |index: usize, name: &str| {
+            self.steps[index + 1..]
                 .iter()
                 .any(|later| matches!(later, Step::Set { name: again, .. } if *again == name))
         };
-        let words = |(place, step): (usize, &Step)| match step {
+        let words = |(index, step): (usize, &Step)| match step {
             Step::AddReplicas { copies, .. } => Some(words::copies(*copies)),
-            Step::Set { name, value, .. } if !is_set_again(place, name) => Some(format!("{name}={value}")),
+            Step::Set { name, value, .. } if !is_set_again(index, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
             Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
             Step::HashLikeJava => Some("partitioner=murmur2_random".to_owned()),

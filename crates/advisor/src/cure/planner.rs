@@ -83,8 +83,8 @@ impl<'s> Planner<'s> {
         }
     }
 
-    fn cure_topic(&mut self, cure: &mut Cure, place: usize, change: &Change, new_brokers: &[NodeNumber]) {
-        let (topic, subject) = (&self.state.topics[place], Subject::Topic(place));
+    fn cure_topic(&mut self, cure: &mut Cure, index: usize, change: &Change, new_brokers: &[NodeNumber]) {
+        let (topic, subject) = (&self.state.topics[index], Subject::Topic(index));
         let exists = topic.origin == TopicOrigin::Described;
         let settled = topic.settled(&self.state.brokers);
         let moves = change
@@ -95,7 +95,7 @@ impl<'s> Planner<'s> {
             .and_then(|minimum| minimum.parse().ok())
             .unwrap_or(topic.minimum());
         if exists && self.needs_repair(cure, topic, &moves, minimum) {
-            cure.steps.insert(0, Step::Repair { topic: Some(place) });
+            cure.steps.insert(0, Step::Repair { topic: Some(index) });
         }
         let mut settings: Vec<Step> = settings(subject, change, exists).collect();
         let set_minimum = |value: usize| Step::Set {
@@ -113,7 +113,7 @@ impl<'s> Planner<'s> {
         }
         if let Some(copies) = change.copies {
             cure.steps.push(Step::AddReplicas {
-                topic: place,
+                topic: index,
                 copies,
                 is_reassignment: exists,
                 moves,
@@ -129,7 +129,7 @@ impl<'s> Planner<'s> {
             let moved = moves
                 .binary_search_by_key(&partition.index, |one| one.index)
                 .ok()
-                .map(|place| &moves[place]);
+                .map(|index| &moves[index]);
             let added_replicas = moved.map_or(&[][..], |moved| &moved.after[moved.before.len()..]);
             let running = added_replicas
                 .iter()

@@ -119,10 +119,10 @@ impl FailureRow {
 
 fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
     let mut rows_of: BTreeMap<NodeNumber, Vec<usize>> = BTreeMap::new();
-    for (place, row) in rows.iter().enumerate().filter(|(_, row)| !row.is_down) {
+    for (index, row) in rows.iter().enumerate().filter(|(_, row)| !row.is_down) {
         row.brokers
             .iter()
-            .for_each(|id| rows_of.entry(*id).or_default().push(place));
+            .for_each(|id| rows_of.entry(*id).or_default().push(index));
     }
     let (mut elections, mut concerned) = (Elections::new(state), Vec::new());
     for topic in state.placed_topics() {
@@ -139,8 +139,8 @@ fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
             sort(&mut concerned);
             concerned.dedup();
             let standing = elections.standing(topic, partition);
-            for &place in &concerned {
-                let row = &mut rows[place];
+            for &index in &concerned {
+                let row = &mut rows[index];
                 let outcome = elections.outcome_from(standing, partition, &row.brokers);
                 let lists = [
                     (outcome.goes_offline, &mut row.offline),

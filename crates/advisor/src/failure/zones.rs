@@ -38,7 +38,7 @@ pub fn zones(state: &ClusterState) -> Vec<Zone> {
         is_guess,
     };
     if racks.len() == ids.len() {
-        let by_rack = grouped_by(ids, |place| &racks[&ids[place]]);
+        let by_rack = grouped_by(ids, |index| &racks[&ids[index]]);
         return by_rack.into_values().map(|brokers| zone(brokers, false)).collect();
     }
     if ids.len() > MAX_BROKERS {
@@ -57,8 +57,8 @@ pub fn zones(state: &ClusterState) -> Vec<Zone> {
             places.iter().for_each(|&other| is_partner[one][other] |= one != other);
         }
     }
-    let strangers = |place: usize| -> Vec<NodeNumber> {
-        let others = ids.iter().zip(&is_partner[place]);
+    let strangers = |index: usize| -> Vec<NodeNumber> {
+        let others = ids.iter().zip(&is_partner[index]);
         others
             .filter(|(_, is_partner)| !**is_partner)
             .map(|(id, _)| *id)
@@ -75,8 +75,8 @@ pub fn zones(state: &ClusterState) -> Vec<Zone> {
 
 fn grouped_by<K: Ord>(ids: &[NodeNumber], key: impl Fn(usize) -> K) -> BTreeMap<K, Vec<NodeNumber>> {
     let mut groups: BTreeMap<K, Vec<NodeNumber>> = BTreeMap::new();
-    for (place, id) in ids.iter().enumerate() {
-        groups.entry(key(place)).or_default().push(*id);
+    for (index, id) in ids.iter().enumerate() {
+        groups.entry(key(index)).or_default().push(*id);
     }
     groups
 }

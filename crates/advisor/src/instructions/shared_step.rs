@@ -43,8 +43,8 @@ impl<'r> SharedStep<'r> {
     pub(super) fn all(risk: &'r Risk, report: &'r Report) -> Vec<Self> {
         let mut all: Vec<(Wording, Self)> = Vec::new();
         for steps in risk.cases.iter().map(|case| &case.cure.steps) {
-            for place in 0..steps.len() {
-                let own = Self::new(report, steps, place);
+            for index in 0..steps.len() {
+                let own = Self::new(report, steps, index);
                 let wording = own.wording(report);
                 match all.iter_mut().find(|(known, _)| *known == wording) {
                     Some((_, shared)) => {

@@ -56,8 +56,8 @@ impl BrokerReplicas {
                         Some(_) if partition.isr.contains(replica) => 4,
                         Some(_) => 2,
                     };
-                    if let Ok(place) = brokers.ids.binary_search(replica) {
-                        all[place].copies[kind] += 1;
+                    if let Ok(index) = brokers.ids.binary_search(replica) {
+                        all[index].copies[kind] += 1;
                     }
                 }
             }

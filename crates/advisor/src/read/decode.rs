@@ -41,9 +41,9 @@ fn is_binary(text: &str) -> bool {
 fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(place) = rest.bytes().position(|byte| matches!(byte, b'\r' | 0x1b | 0x80..)) {
-        plain.push_str(&rest[..place]);
-        let mut chars = rest[place..].chars();
+    while let Some(index) = rest.bytes().position(|byte| matches!(byte, b'\r' | 0x1b | 0x80..)) {
+        plain.push_str(&rest[..index]);
+        let mut chars = rest[index..].chars();
         let char = chars.next();
         rest = chars.as_str();
         match char {

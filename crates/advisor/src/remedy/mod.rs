@@ -115,7 +115,7 @@ impl Report {
         let leaders = self.ailments().position(|one| one.cause == Cause::UnevenLeaders);
         let is_chosen = |one: &Diagnosis| one.group.is_some() && one.group == self.choices.group;
         let all = self.ailments().enumerate();
-        let played = all.filter(|(place, one)| *place < MAX_PLAYED || Some(*place) == leaders || is_chosen(one));
+        let played = all.filter(|(index, one)| *index < MAX_PLAYED || Some(*index) == leaders || is_chosen(one));
         played.map(|(_, one)| one).collect()
     }
 
@@ -190,8 +190,8 @@ impl Remedies {
                 ));
                 continue;
             }
-            for (place, (remedy, cure)) in self.remedies.iter().zip(&mut cures).enumerate() {
-                let cured = ends(outcomes.get(1 + place))?;
+            for (index, (remedy, cure)) in self.remedies.iter().zip(&mut cures).enumerate() {
+                let cured = ends(outcomes.get(1 + index))?;
                 let (effect, metrics) = match self.gauge {
                     Gauge::Lag { factor } => group_run::judge(as_it_is, cured, factor / self.seconds as f64),
                     Gauge::Leaders => leaders::judge(as_it_is, cured),

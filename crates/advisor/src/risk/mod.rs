@@ -64,11 +64,11 @@ impl Risk {
         let risk = |rule: &'static Rule| {
             let changes: Vec<(Subject, Change)> = match rule.check {
                 Check::Topic { concerns, cure } => {
-                    let suspect = |(place, topic): (usize, &TopicState)| {
+                    let suspect = |(index, topic): (usize, &TopicState)| {
                         let topic = topic.settled(&state.brokers);
                         let is_suspect = !cluster.deleted_topics.contains(&topic.name)
                             && topic.partitions.iter().any(|partition| concerns(&topic, partition));
-                        is_suspect.then(|| (Subject::Topic(place), cure(&topic)))
+                        is_suspect.then(|| (Subject::Topic(index), cure(&topic)))
                     };
                     state.topics.iter().enumerate().filter_map(suspect).collect()
                 }
@@ -101,7 +101,7 @@ impl Risk {
                         .enumerate()
                         .filter(|(_, client)| client.settings.role == role);
                     clients
-                        .filter_map(|(place, client)| Some((Subject::Client(place), check(client, &brokers)?)))
+                        .filter_map(|(index, client)| Some((Subject::Client(index), check(client, &brokers)?)))
                         .collect()
                 }
                 Check::TwoHashes => Vec::from_iter(has_two_hashes.then(|| (Subject::Librdkafka, Change::default()))),
@@ -109,8 +109,8 @@ impl Risk {
             let mut planner = (!changes.is_empty()).then(|| Planner::new(state))?;
             let case = |(subject, change): (Subject, Change)| Case {
                 cure: match offsets_topic(state).filter(|_| change.sets(OFFSETS_REPLICATION_FACTOR)) {
-                    Some((place, topic)) => planner.cure(
-                        Subject::Topic(place),
+                    Some((index, topic)) => planner.cure(
+                        Subject::Topic(index),
                         &topic_rules::sound(&topic.settled(&state.brokers)),
                     ),
                     None => planner.cure(subject, &change),
@@ -128,7 +128,7 @@ impl Risk {
     pub fn subjects(&self, cluster: &Cluster, state: &ClusterState) -> String {
         let list = and_list(self.cases.iter().map(|case| case.subject.label(cluster, state)));
         match self.cases[0].subject {
-            Subject::Topic(place) if state.topics[place].origin == TopicOrigin::StandIn => {
+            Subject::Topic(index) if state.topics[index].origin == TopicOrigin::StandIn => {
                 format!("{list}, which stands for any new topic")
             }
             Subject::Topic(_) => list,

@@ -160,8 +160,8 @@ impl Stage {
             if self.brokers.contains(broker) {
                 script.act(at_ms, format!("{action}:b{broker}"));
             }
-            if let Some(place) = self.beside_controllers.iter().position(|id| id == broker) {
-                script.act(at_ms, format!("{action}:ctrl{}", place + 1));
+            if let Some(index) = self.beside_controllers.iter().position(|id| id == broker) {
+                script.act(at_ms, format!("{action}:ctrl{}", index + 1));
             }
         }
     }

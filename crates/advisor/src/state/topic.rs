@@ -90,9 +90,9 @@ impl TopicState {
     /// The topic as its reassignments will leave it. Rules and cures are about that state.
     pub(crate) fn settled(&self, brokers: &BrokerStates) -> Cow<'_, Self> {
         let mut topic = Cow::Borrowed(self);
-        for (place, partition) in self.partitions.iter().enumerate() {
+        for (index, partition) in self.partitions.iter().enumerate() {
             if let Some(settled) = partition.settled(brokers) {
-                topic.to_mut().partitions[place] = settled;
+                topic.to_mut().partitions[index] = settled;
             }
         }
         topic

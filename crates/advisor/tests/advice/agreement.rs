@@ -22,11 +22,11 @@ fn partition(brokers: Vec<u32>, down: Vec<u32>, minimum: usize) -> impl Strategy
         any::<bool>(),
     )
         .prop_map(move |(replicas, slow, unlucky, leader, has_elr)| {
-            let running = (0..replicas.len()).filter(|place| !down.contains(&replicas[*place]));
+            let running = (0..replicas.len()).filter(|index| !down.contains(&replicas[*index]));
             let mut isr: Vec<u32> = running
                 .clone()
-                .filter(|place| !(slow[*place] && unlucky[*place]))
-                .map(|place| replicas[place])
+                .filter(|index| !(slow[*index] && unlucky[*index]))
+                .map(|index| replicas[index])
                 .collect();
             // An offline partition waits for a copy that is down.
             let last = replicas
@@ -79,7 +79,7 @@ fn cluster() -> impl Strategy<Value = Vec<String>> {
                 let racks = all
                     .iter()
                     .enumerate()
-                    .map(|(place, id)| format!("node.id={id}\nbroker.rack=r{}", place % 3));
+                    .map(|(index, id)| format!("node.id={id}\nbroker.rack=r{}", index % 3));
                 texts.extend(racks.filter(|_| has_racks));
                 texts
             })

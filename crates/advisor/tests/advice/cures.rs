@@ -12,9 +12,9 @@ const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
 /// The standing of a risk whose cure has lost some steps, or has them in another order.
 fn standing_with(mut report: Report, title: &str, spoil: impl Fn(&mut Vec<Step>)) -> Standing {
     assert_eq!(prove(&report, risk(&report, title)).standing, Standing::Cured);
-    let place = report.risks.iter().position(|risk| risk.rule.title == title).unwrap();
-    spoil(&mut report.risks[place].cases[0].cure.steps);
-    prove(&report, &report.risks[place]).standing
+    let index = report.risks.iter().position(|risk| risk.rule.title == title).unwrap();
+    spoil(&mut report.risks[index].cases[0].cure.steps);
+    prove(&report, &report.risks[index]).standing
 }
 
 #[test]

@@ -171,8 +171,8 @@ impl Numbering {
             .flat_map(|replica| replica.log.entries_from(history.committed_end()));
         let all = history.committed().iter().chain(uncommitted);
         let own: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
-        let place = own.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
-        let (offset, later) = (own[place].base_offset, &own[place + 1..]);
+        let index = own.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
+        let (offset, later) = (own[index].base_offset, &own[index + 1..]);
         let since = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
         let is_replaced = |next: &&LogEntry| {
             next.base_offset < since(&self.loaded_at)

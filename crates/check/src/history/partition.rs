@@ -79,8 +79,8 @@ impl PartitionHistory {
 
     /// The committed batches that have offsets from `from` to before `to`.
     pub(crate) fn committed_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
-        let place = self.committed.partition_point(|entry| entry.end_offset() <= from);
-        let entries = self.committed[place..].iter();
+        let index = self.committed.partition_point(|entry| entry.end_offset() <= from);
+        let entries = self.committed[index..].iter();
         entries.take_while(move |entry| entry.base_offset.max(from) < to)
     }
 

@@ -31,10 +31,10 @@ enum Key {
 }
 
 impl Key {
-    fn from_record(entry: &LogEntry, place: usize) -> Option<Self> {
+    fn from_record(entry: &LogEntry, index: usize) -> Option<Self> {
         use CoordinatorRecord::{Consumer, GroupTombstone, Metadata, Offset, OffsetTombstone, Transaction};
-        let Some(record) = entry.batch.coordinator_records().get(place) else {
-            return entry.batch.records()[place].key.map(Self::Text);
+        let Some(record) = entry.batch.coordinator_records().get(index) else {
+            return entry.batch.records()[index].key.map(Self::Text);
         };
         Some(match record {
             Offset { group, partition, .. } | OffsetTombstone { group, partition } => {
@@ -80,8 +80,8 @@ impl Removal {
     }
 
     fn note_keys(&mut self, entry: &LogEntry) {
-        for (place, (offset, _)) in entry.records().enumerate() {
-            if let Some(key) = Key::from_record(entry, place) {
+        for (index, (offset, _)) in entry.records().enumerate() {
+            if let Some(key) = Key::from_record(entry, index) {
                 let latest = self.latest.entry(key).or_default();
                 *latest = offset.max(*latest);
             }
@@ -98,15 +98,15 @@ impl Removal {
         self.markers.get(&marker.base_offset).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether the cleaner may have removed the record at that place (`Cleaner.shouldRetainRecord`): it is aborted, has
+    /// Whether the cleaner may have removed the record at that index (`Cleaner.shouldRetainRecord`): it is aborted, has
     /// no key, has a successor, or is an old tombstone. And it is older than `min.compaction.lag.ms`.
-    pub(crate) fn may_compact(&self, entry: &LogEntry, place: usize, log: &LogConfig, now: Micros) -> bool {
+    pub(crate) fn may_compact(&self, entry: &LogEntry, index: usize, log: &LogConfig, now: Micros) -> bool {
         let lag_us = log.min_compaction_lag_us;
-        let is_young = lag_us > 0 && age(entry.batch.timestamp_at(place), now) < lag_us;
+        let is_young = lag_us > 0 && age(entry.batch.timestamp_at(index), now) < lag_us;
         if !log.cleanup.compact || is_young {
             return false;
         }
-        let is_later = |key: &Key| self.latest.get(key).is_some_and(|at| *at > entry.offset_at(place));
+        let is_later = |key: &Key| self.latest.get(key).is_some_and(|at| *at > entry.offset_at(index));
         let is_replaced = |key: Key| match &key {
             Key::Part(id, member, _) => {
                 let wholes = [None, member.clone()].map(|member| Key::Whole(id.clone(), member));
@@ -116,8 +116,8 @@ impl Removal {
             _ => is_later(&key),
         };
         self.is_aborted(entry)
-            || Key::from_record(entry, place).is_none_or(is_replaced)
-            || entry.batch.records()[place].is_tombstone() && self.is_past_horizon(entry, log, now)
+            || Key::from_record(entry, index).is_none_or(is_replaced)
+            || entry.batch.records()[index].is_tombstone() && self.is_past_horizon(entry, log, now)
     }
 
     /// Whether `delete.retention.ms` may be over for this marker, or for the tombstones of this batch (KIP-534).

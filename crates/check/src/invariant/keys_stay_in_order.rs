@@ -40,9 +40,9 @@ impl Rule {
 /// Key, original partition and original offset of a record; `None` for a redriven one.
 fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
     let entry = moment.history.partition(partition)?.committed_at(offset)?;
-    let (place, record) = entry.record_at(offset)?;
+    let (index, record) = entry.record_at(offset)?;
     let key = record.key?;
-    match entry.batch.headers().get(place) {
+    match entry.batch.headers().get(index) {
         None => Some((key, partition.index, offset)),
         Some(headers) if headers.redrives == 0 => {
             Some((key, headers.original_partition.index, headers.original_offset))

@@ -43,8 +43,8 @@ impl Rule {
             .unwrap_or(usize::MAX)
             .min(log.len());
         // After a restart the high watermark starts at 0, and the log is checked again.
-        for (place, entry) in log.iter().enumerate().take(below).skip(seen) {
-            match self.committed.get(place) {
+        for (index, entry) in log.iter().enumerate().take(below).skip(seen) {
+            match self.committed.get(index) {
                 None => {
                     self.committed.push(identity(entry));
                     self.committed_in.push(controller.epoch());
@@ -52,7 +52,7 @@ impl Rule {
                 Some(committed) if *committed == identity(entry) => {}
                 Some(committed) => {
                     return Err(Broken::new(format!(
-                        "ctrl{number} has committed record {place} of epoch {}, where one of epoch {} was committed",
+                        "ctrl{number} has committed record {index} of epoch {}, where one of epoch {} was committed",
                         entry.epoch, committed.0
                     )));
                 }

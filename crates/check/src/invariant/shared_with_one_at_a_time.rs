@@ -40,8 +40,8 @@ impl Rule {
         let NodeId::ShareConsumer(number) = fact.member else {
             return Ok(()); // The record was acquired under an earlier leader.
         };
-        let place = usize::from(number).saturating_sub(1);
-        let Some(group) = self.group_of.get(place).copied() else {
+        let index = usize::from(number).saturating_sub(1);
+        let Some(group) = self.group_of.get(index).copied() else {
             return Ok(());
         };
         let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);

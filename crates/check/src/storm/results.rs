@@ -155,8 +155,8 @@ fn add_records(count: Focus, windows: Windows, history: &History, totals: &mut T
     let needs_key = count.group().application.stream.is_kafka_streams();
     for entry in batches(&count.topic().name, history) {
         let records = entry.batch.records().iter().enumerate();
-        for (place, record) in records.filter(|(_, record)| record.key.is_some() || !needs_key) {
-            let window = windows.start_of(entry.batch.timestamp_at(place));
+        for (index, record) in records.filter(|(_, record)| record.key.is_some() || !needs_key) {
+            let window = windows.start_of(entry.batch.timestamp_at(index));
             *totals.entry((window, record.subject)).or_default() += 1;
         }
     }
@@ -165,8 +165,8 @@ fn add_records(count: Focus, windows: Windows, history: &History, totals: &mut T
 fn last_totals(topic: &str, windows: Windows, history: &History) -> Totals {
     let mut totals = Totals::new();
     for entry in batches(topic, history) {
-        for (place, total) in entry.batch.records().iter().enumerate() {
-            let window = windows.start_of(entry.batch.timestamp_at(place));
+        for (index, total) in entry.batch.records().iter().enumerate() {
+            let window = windows.start_of(entry.batch.timestamp_at(index));
             totals.insert((window, total.subject), total.sequence);
         }
     }

@@ -118,7 +118,7 @@ fn date(call: &mut Call) -> Outcome {
     call.out(
         &places
             .into_iter()
-            .fold(text, |text, (mark, place)| text.replace(mark, &date[place])),
+            .fold(text, |text, (mark, index)| text.replace(mark, &date[index])),
     );
     Ok(())
 }
@@ -232,7 +232,7 @@ impl Job for AwaitExit {
 
 /// `await-exit ID SECONDS` waits for the end of a broker's process, and fails after that time. `docker stop` uses it.
 fn await_exit(call: &mut Call) -> Outcome {
-    let number = |place: usize| call.words.get(place)?.parse::<u32>().ok();
+    let number = |index: usize| call.words.get(index)?.parse::<u32>().ok();
     let mut brokers = (1..=call.world().setup().brokers).map(BrokerId);
     let broker = brokers.find(|broker| Some(call.id(*broker)) == number(1));
     let wrong = || Stop::Ours("Write await-exit BROKER_ID SECONDS.".to_owned());

@@ -273,7 +273,7 @@ pub(super) fn tr(call: &mut Call) -> Outcome {
     }
     let replaced = |next: char| match from.iter().position(|one| *one == next) {
         Some(_) if flags.has('d') => None,
-        Some(place) => Some(*to.get(place).or(to.last()).unwrap_or(&next)),
+        Some(index) => Some(*to.get(index).or(to.last()).unwrap_or(&next)),
         None => Some(next),
     };
     let mut text: Vec<char> = call.input.unwrap_or_default().chars().filter_map(replaced).collect();

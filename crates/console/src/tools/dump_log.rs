@@ -157,7 +157,7 @@ fn index(call: &Call, path: &str, log: &Log, place: usize) {
     }
 }
 
-fn batches(call: &Call, log: &Log, place: usize) -> Outcome {
+fn batches(call: &Call, log: &Log, index: usize) -> Outcome {
     let max_bytes = call.options.number("max-bytes")?.unwrap_or(i64::MAX);
     let has_data = !call
         .options
@@ -170,7 +170,7 @@ fn batches(call: &Call, log: &Log, place: usize) -> Outcome {
         "CreateTime"
     };
     let (mut position, mut lines) = (0, 0);
-    for entry in log.entries_between(log.segments()[place].base, log.segment_end(place)) {
+    for entry in log.entries_between(log.segments()[index].base, log.segment_end(index)) {
         if position + i64::from(entry.batch.size_bytes()) > max_bytes {
             break;
         } else if lines >= MAX_LINES {
@@ -243,17 +243,17 @@ fn records(call: &Call, entry: &LogEntry, kind: &str, has_data: bool) {
             marker.coordinator_epoch
         ));
     }
-    for (place, record) in batch.records().iter().enumerate() {
-        let (shown, mut line) = (Shown::from_entry(call, None, entry, place), "|".to_owned());
+    for (index, record) in batch.records().iter().enumerate() {
+        let (shown, mut line) = (Shown::from_entry(call, None, entry, index), "|".to_owned());
         if has_metadata {
             let names = shown.headers.iter().filter_map(|header| header.split(':').next());
             line += &format!(
                 " offset: {} {kind}: {} keySize: {} valueSize: {} sequence: {} headerKeys: [{}]",
                 shown.offset,
-                millis(batch.timestamp_at(place)),
+                millis(batch.timestamp_at(index)),
                 shown.key.as_ref().map_or(-1, |key| key.len() as i64),
                 shown.value_bytes(record),
-                sequence(entry, batch.offset_delta(place)),
+                sequence(entry, batch.offset_delta(index)),
                 joined(names, ",")
             );
         }

@@ -63,12 +63,12 @@ impl Arrivals {
         let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
         let mut latest = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
-            let (subject, place) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
-            let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(place)?) else {
+            let (subject, index) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
+            let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(index)?) else {
                 self.note(Flaw::Invented, write.at_us, 1);
                 continue;
             };
-            if std::mem::replace(&mut is_there[subject][place], true) {
+            if std::mem::replace(&mut is_there[subject][index], true) {
                 self.note(Flaw::Twice, write.at_us, usize::from(!dedup));
                 continue;
             }

@@ -137,9 +137,9 @@ impl Deliveries {
         let Some(entry) = replica.and_then(|replica| replica.log().entries_from(offset).next()) else {
             return;
         };
-        for (place, record) in entry.batch.records().iter().enumerate() {
+        for (index, record) in entry.batch.records().iter().enumerate() {
             if let Some(sent) = self.place(record.subject, record.sequence) {
-                sent.timestamp = entry.batch.timestamp_at(place);
+                sent.timestamp = entry.batch.timestamp_at(index);
             }
         }
     }

@@ -78,8 +78,8 @@ impl Examination {
 
     /// Adds what has come of a run.
     pub fn add(&mut self, outcome: TestOutcome) {
-        let place = self.outcomes.partition_point(|other| other.run < outcome.run);
-        self.outcomes.insert(place, outcome);
+        let index = self.outcomes.partition_point(|other| other.run < outcome.run);
+        self.outcomes.insert(index, outcome);
     }
 
     /// Plays all runs on this thread.
@@ -104,7 +104,7 @@ impl Examination {
         let mut examiner = Examiner::new(self.design.clone());
         for run in std::mem::take(&mut self.waiting) {
             let verdicts = self.verdicts();
-            let is_open = |(place, _): (usize, _)| verdicts[place].state == DemandState::Open;
+            let is_open = |(index, _): (usize, _)| verdicts[index].state == DemandState::Open;
             if self.design.challenge.demands_on(run.fault_scenario).any(is_open) {
                 self.add(examiner.play(run)?);
             }

@@ -94,8 +94,8 @@ impl Design {
             .groups
             .iter_mut()
             .for_each(|group| group.application.keep_order = false);
-        for (place, database) in self.challenge.databases.iter().enumerate() {
-            let limits = self.challenge.laxest_limits(place, true);
+        for (index, database) in self.challenge.databases.iter().enumerate() {
+            let limits = self.challenge.laxest_limits(index, true);
             let needs_all_in_order = limits.contains_key(&Flaw::OutOfOrder) && limits.get(&Flaw::Lost) == Some(&0);
             if let Some(writer) = self.writer_of(database) {
                 setup.groups[writer].application.keep_order = needs_all_in_order;

@@ -158,9 +158,9 @@ impl Playing {
 
     fn arrivals(&self, design: &Design, end_us: Micros) -> Vec<Arrivals> {
         let databases = design.challenge.databases.iter().enumerate();
-        let arrivals = databases.map(|(place, database)| {
+        let arrivals = databases.map(|(index, database)| {
             let dedup = (design.writer_of(database)).is_some_and(|group| design.setup.groups[group].downstream.dedup);
-            let mut arrivals = Arrivals::new(&self.deliveries, place, database.needs, dedup, end_us);
+            let mut arrivals = Arrivals::new(&self.deliveries, index, database.needs, dedup, end_us);
             for (at_us, group) in &self.deliveries.discarded {
                 arrivals.note(
                     Flaw::Discarded,

@@ -85,10 +85,10 @@ impl Examination {
     #[must_use]
     pub fn verdicts(&self) -> Vec<DemandVerdict> {
         let demands = self.design.challenge.demands.iter().enumerate();
-        let verdicts = demands.map(|(place, demand)| match &demand.test {
+        let verdicts = demands.map(|(index, demand)| match &demand.test {
             DemandTest::Cost(most) => self.on_cost(*most),
             DemandTest::Played { fault_scenarios, .. } => {
-                let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(place);
+                let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(index);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
                 on_runs(
                     &self.design.challenge,

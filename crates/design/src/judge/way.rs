@@ -57,8 +57,8 @@ impl<'a> Way<'a> {
     /// Whether a demand wants the records of this database in order.
     pub(super) fn needs_order(&self) -> bool {
         let challenge = &self.design.challenge;
-        let place = challenge.databases.iter().position(|one| one == self.database);
-        place.is_some_and(|place| challenge.laxest_limits(place, false).contains_key(&Flaw::OutOfOrder))
+        let index = challenge.databases.iter().position(|one| one == self.database);
+        index.is_some_and(|index| challenge.laxest_limits(index, false).contains_key(&Flaw::OutOfOrder))
     }
 
     /// Whether a group on this way has another database to write.

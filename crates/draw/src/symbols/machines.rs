@@ -5,8 +5,8 @@ use crate::{Ink, Point, Shape, around};
 /// A stack of `count` machines that is `size` wide, and at most that high. Each has a light.
 pub fn machines(centre: Point, size: f64, count: u8, ink: Ink) -> Vec<Shape> {
     let (pitch, pen) = (size / f64::from(count.max(2)), (0.05 * size).clamp(1.2, 2.5));
-    let one = |place: u8| {
-        let y = centre.y + (f64::from(place) - f64::from(count - 1) / 2.0) * pitch;
+    let one = |index: u8| {
+        let y = centre.y + (f64::from(index) - f64::from(count - 1) / 2.0) * pitch;
         let rect = around(Point::new(centre.x, y), size, 0.8 * pitch);
         [
             Ink::Paper.fill().edged(ink, pen).rect(rect, 0.16 * pitch),

@@ -88,8 +88,8 @@ impl Stack {
     /// The first `count` squares, as far as they fit.
     pub fn squares(&self, count: u64) -> PathData {
         let mut path = PathData::default();
-        for place in (0..count.min(self.capacity())).map(|number| self.place(number)) {
-            path.add_record(place);
+        for index in (0..count.min(self.capacity())).map(|number| self.place(number)) {
+            path.add_record(index);
         }
         path
     }

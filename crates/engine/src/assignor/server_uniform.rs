@@ -46,8 +46,8 @@ fn homogeneous(group: &Numbered) -> Owners {
     let mut room = Vec::with_capacity(members);
     for (member, claimant) in group.members.iter().enumerate() {
         let quota = quota(member);
-        for (place, &partition) in claimant.owned.iter().enumerate() {
-            if place < quota {
+        for (index, &partition) in claimant.owned.iter().enumerate() {
+            if index < quota {
                 owners[partition] = Some(member);
             } else {
                 free.push_back(partition);

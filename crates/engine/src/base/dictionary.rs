@@ -152,8 +152,8 @@ impl Dictionary {
 
     /// The headers of the record with this value: `name:value`, with a line end between them.
     pub fn headers(&self, id: ValueId) -> Option<&str> {
-        let place = self.headers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
-        Some(&self.headers[place].1)
+        let index = self.headers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
+        Some(&self.headers[index].1)
     }
 
     /// The id of a key, if it is in the dictionary.
@@ -193,11 +193,11 @@ impl Dictionary {
             false if this.clients.len() >= 254 => "(other clients)",
             _ => client_id,
         };
-        let place = this.clients.iter().position(|known| **known == *id).unwrap_or_else(|| {
+        let index = this.clients.iter().position(|known| **known == *id).unwrap_or_else(|| {
             Arc::make_mut(this).clients.push(id.into());
             this.clients.len() - 1
         });
-        place as u8 + 1
+        index as u8 + 1
     }
 
     /// The `client.id` of the real client with that number. It can be empty.

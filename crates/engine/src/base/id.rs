@@ -214,7 +214,7 @@ pub struct BrokerList(u64);
 impl BrokerList {
     /// The brokers, in order.
     pub fn iter(self) -> impl Iterator<Item = BrokerId> {
-        let nth = move |place: u8| BrokerId((self.0 >> (4 * place) & 15) as u8);
+        let nth = move |index: u8| BrokerId((self.0 >> (4 * index) & 15) as u8);
         (0..16).map(nth).take_while(|broker| broker.0 != 0)
     }
 }

@@ -126,7 +126,7 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).map(|place| &self.entries[place].1)
+        self.find(key).map(|index| &self.entries[index].1)
     }
 
     /// The key's value, mutable.
@@ -134,15 +134,15 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).map(|place| &mut self.entries[place].1)
+        self.find(key).map(|index| &mut self.entries[index].1)
     }
 
     /// Sets the key's value. Returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find(&key).map_or_else(|| self.place(&key), Ok) {
-            Ok(place) => Some(std::mem::replace(&mut self.entries[place].1, value)),
-            Err(place) => {
-                self.entries.insert(place, (key, value));
+            Ok(index) => Some(std::mem::replace(&mut self.entries[index].1, value)),
+            Err(index) => {
+                self.entries.insert(index, (key, value));
                 None
             }
         }
@@ -158,14 +158,14 @@ impl<K: Ord, V> ShortMap<K, V> {
 
     /// The key's value. Inserts `value()` if there is none.
     pub fn or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
-        let place = match self.find(&key).map_or_else(|| self.place(&key), Ok) {
-            Ok(place) => place,
-            Err(place) => {
-                self.entries.insert(place, (key, value()));
-                place
+        let index = match self.find(&key).map_or_else(|| self.place(&key), Ok) {
+            Ok(index) => index,
+            Err(index) => {
+                self.entries.insert(index, (key, value()));
+                index
             }
         };
-        &mut self.entries[place].1
+        &mut self.entries[index].1
     }
 
     /// The key's value. Inserts the default if there is none.

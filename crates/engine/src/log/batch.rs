@@ -150,10 +150,10 @@ impl Batch {
         self.offsets
     }
 
-    /// The place that a record had before compaction.
+    /// The index that a record had before compaction.
     #[inline]
-    pub fn offset_delta(&self, place: usize) -> u32 {
-        self.offset_deltas().get(place).map_or(place as u32, |delta| *delta)
+    pub fn offset_delta(&self, index: usize) -> u32 {
+        self.offset_deltas().get(index).map_or(index as u32, |delta| *delta)
     }
 
     #[inline]
@@ -169,30 +169,30 @@ impl Batch {
         self.extras.as_ref().map_or(&[], |extras| &extras.offset_deltas)
     }
 
-    /// When `send()` took the record at that place.
-    pub fn sent_us(&self, place: usize) -> Micros {
-        self.base_timestamp_us + u64::from(self.records[place].timestamp_delta_us)
+    /// When `send()` took the record at that index.
+    pub fn sent_us(&self, index: usize) -> Micros {
+        self.base_timestamp_us + u64::from(self.records[index].timestamp_delta_us)
     }
 
-    /// The timestamp of the record at that place.
-    pub fn timestamp_at(&self, place: usize) -> Timestamp {
+    /// The timestamp of the record at that index.
+    pub fn timestamp_at(&self, index: usize) -> Timestamp {
         let appended = self.extras.as_ref().and_then(|extras| extras.timestamp);
-        appended.unwrap_or_else(|| self.create_time_at(place))
+        appended.unwrap_or_else(|| self.create_time_at(index))
     }
 
-    /// The timestamp that the producer gave the record at that place, even if `LogAppendTime` has replaced it.
-    pub fn create_time_at(&self, place: usize) -> Timestamp {
-        let own = self.extras.as_ref().and_then(|extras| extras.timestamps.get(place));
-        own.copied().unwrap_or_else(|| self.sent_us(place).cast_signed())
+    /// The timestamp that the producer gave the record at that index, even if `LogAppendTime` has replaced it.
+    pub fn create_time_at(&self, index: usize) -> Timestamp {
+        let own = self.extras.as_ref().and_then(|extras| extras.timestamps.get(index));
+        own.copied().unwrap_or_else(|| self.sent_us(index).cast_signed())
     }
 
     /// The same for all records, in order.
     pub(crate) fn create_times(&self) -> impl Iterator<Item = Timestamp> {
         let own = self.extras.as_ref().map_or(&[][..], |extras| &extras.timestamps);
         let records = self.peek_records();
-        (0..records.len()).map(move |place| {
-            let sent_us = self.base_timestamp_us + u64::from(records[place].timestamp_delta_us);
-            own.get(place).copied().unwrap_or(sent_us.cast_signed())
+        (0..records.len()).map(move |index| {
+            let sent_us = self.base_timestamp_us + u64::from(records[index].timestamp_delta_us);
+            own.get(index).copied().unwrap_or(sent_us.cast_signed())
         })
     }
 
@@ -295,24 +295,24 @@ impl Batch {
         if has_marker {
             plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
         }
-        for &place in places {
-            let (record, headers) = (&self.records[place], self.headers().get(place));
+        for &index in places {
+            let (record, headers) = (&self.records[index], self.headers().get(index));
             extras
                 .coordinator_records
-                .extend(self.coordinator_records().get(place).cloned());
+                .extend(self.coordinator_records().get(index).cloned());
             extras.headers.extend(headers);
-            extras.timestamps.push(self.timestamp_at(place));
-            extras.offset_deltas.push(self.offset_delta(place));
+            extras.timestamps.push(self.timestamp_at(index));
+            extras.offset_deltas.push(self.offset_delta(index));
             plain_bytes += record_bytes(
-                self.offset_delta(place),
-                delta_ms(self.timestamp_at(place)),
+                self.offset_delta(index),
+                delta_ms(self.timestamp_at(index)),
                 record.key.map(|key| dictionary.key_bytes(key)),
                 Some(record.value_bytes),
                 headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes),
             );
         }
         Rc::new(Self {
-            records: Records::Plain(places.iter().map(|place| self.records[*place]).collect()),
+            records: Records::Plain(places.iter().map(|index| self.records[*index]).collect()),
             size_bytes: self.codec.bytes_of_records(self.content, plain_bytes, places.len()),
             plain_bytes,
             extras: Some(Box::new(extras)),

@@ -118,8 +118,8 @@ impl Log {
             if transactions.can_discard(entry) {
                 continue;
             }
-            for (place, (offset, _)) in entry.records().enumerate() {
-                if let Some(key) = Key::from_record(&entry.batch, place).filter(|_| offset >= cleanable.first_dirty) {
+            for (index, (offset, _)) in entry.records().enumerate() {
+                if let Some(key) = Key::from_record(&entry.batch, index).filter(|_| offset >= cleanable.first_dirty) {
                     latest.insert(key, offset);
                 }
             }
@@ -156,16 +156,16 @@ enum Key {
 }
 
 impl Key {
-    fn from_record(batch: &Batch, place: usize) -> Option<Self> {
+    fn from_record(batch: &Batch, index: usize) -> Option<Self> {
         if let Some(hash) = batch
             .payload()
-            .and_then(|payload| payload.other_key(batch.offset_delta(place)))
+            .and_then(|payload| payload.other_key(batch.offset_delta(index)))
         {
             return Some(Self::Hash(hash));
         }
-        match batch.coordinator_records().get(place) {
+        match batch.coordinator_records().get(index) {
             Some(record) => Some(Self::Coordinator(record.key())),
-            None => batch.records()[place].key.map(Self::Text),
+            None => batch.records()[index].key.map(Self::Text),
         }
     }
 }
@@ -188,11 +188,11 @@ impl Pass<'_> {
         let can_discard = self.transactions.can_discard(entry);
         let is_past_horizon = batch.delete_horizon().is_some_and(|horizon| self.now >= horizon);
         let mut places = Vec::new();
-        for (place, (offset, record)) in entry.records().enumerate() {
-            if !can_discard && self.is_latest(batch, place, offset) && !(record.is_tombstone() && is_past_horizon) {
-                places.push(place);
+        for (index, (offset, record)) in entry.records().enumerate() {
+            if !can_discard && self.is_latest(batch, index, offset) && !(record.is_tombstone() && is_past_horizon) {
+                places.push(index);
             } else {
-                removed((batch, place));
+                removed((batch, index));
             }
         }
         let has_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
@@ -200,7 +200,7 @@ impl Pass<'_> {
         if is_empty && !self.keeps_header(entry) {
             return None;
         }
-        let waits = (has_marker && can_discard) || places.iter().any(|place| batch.records()[*place].is_tombstone());
+        let waits = (has_marker && can_discard) || places.iter().any(|index| batch.records()[*index].is_tombstone());
         let horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
         let horizon = batch
             .delete_horizon()
@@ -214,9 +214,9 @@ impl Pass<'_> {
         Some(entry)
     }
 
-    fn is_latest(&self, batch: &Batch, place: usize, offset: Offset) -> bool {
+    fn is_latest(&self, batch: &Batch, index: usize, offset: Offset) -> bool {
         let is_replaced = |key: &Key| self.latest.get(key).is_some_and(|latest| *latest > offset);
-        let Some(key) = Key::from_record(batch, place) else {
+        let Some(key) = Key::from_record(batch, index) else {
             return false;
         };
         let wider = match &key {

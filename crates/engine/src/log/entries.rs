@@ -64,8 +64,8 @@ impl Entries {
     pub(super) fn from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
         // Readers are mostly near the end. Offsets are compared by the first of each batch: its length is elsewhere.
         let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
-        let place = self.chunks.iter().rposition(begins_before).unwrap_or(0);
-        let (first, later) = match self.chunks[place..].split_first() {
+        let index = self.chunks.iter().rposition(begins_before).unwrap_or(0);
+        let (first, later) = match self.chunks[index..].split_first() {
             Some((chunk, later)) => {
                 let near_end = chunk.len().saturating_sub(4);
                 let is_near = chunk.get(near_end).is_some_and(|e| e.base_offset <= offset);

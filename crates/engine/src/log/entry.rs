@@ -22,10 +22,10 @@ impl LogEntry {
         self.base_offset + u64::from(self.batch.offsets())
     }
 
-    /// The offset of the record at that place of [`Batch::records`].
+    /// The offset of the record at that index of [`Batch::records`].
     #[inline]
-    pub fn offset_at(&self, place: usize) -> Offset {
-        self.base_offset + u64::from(self.batch.offset_delta(place))
+    pub fn offset_at(&self, index: usize) -> Offset {
+        self.base_offset + u64::from(self.batch.offset_delta(index))
     }
 
     /// The place of the first record at or after an offset; the number of records if there is none.
@@ -35,22 +35,22 @@ impl LogEntry {
         self.batch.place_of(delta)
     }
 
-    /// The record at an offset, with its place.
+    /// The record at an offset, with its index.
     pub fn record_at(&self, offset: Offset) -> Option<(usize, &Record)> {
-        let place = self.place_of(offset);
-        let record = self.batch.records().get(place)?;
-        (self.offset_at(place) == offset).then_some((place, record))
+        let index = self.place_of(offset);
+        let record = self.batch.records().get(index)?;
+        (self.offset_at(index) == offset).then_some((index, record))
     }
 
     /// The number of records from a place on whose offsets follow each other without a gap.
     #[inline]
-    pub(crate) fn stretch_from(&self, place: usize) -> usize {
+    pub(crate) fn stretch_from(&self, index: usize) -> usize {
         let records = self.batch.len() as usize;
         if self.batch.len() == self.batch.offsets() {
-            return records.saturating_sub(place);
+            return records.saturating_sub(index);
         }
-        let follows = |next: &usize| self.offset_at(*next) == self.offset_at(place) + (next - place) as u64;
-        (place..records).take_while(follows).count()
+        let follows = |next: &usize| self.offset_at(*next) == self.offset_at(index) + (next - index) as u64;
+        (index..records).take_while(follows).count()
     }
 
     /// The offsets that have records, as ranges without gaps.
@@ -66,7 +66,7 @@ impl LogEntry {
     /// The records with their offsets. A marker is no record.
     pub fn records(&self) -> impl Iterator<Item = (Offset, &Record)> {
         let places = self.batch.records().iter().enumerate();
-        places.map(|(place, record)| (self.offset_at(place), record))
+        places.map(|(index, record)| (self.offset_at(index), record))
     }
 }
 

@@ -290,8 +290,8 @@ impl ProducerStates {
         let Some(first_offset) = state.open_from.take() else {
             return;
         };
-        if let Some(place) = self.unstable.iter().rposition(|(first, _)| *first == first_offset) {
-            self.unstable[place].1 = Some(offset);
+        if let Some(index) = self.unstable.iter().rposition(|(first, _)| *first == first_offset) {
+            self.unstable[index].1 = Some(offset);
         }
         if !marker.commit {
             self.aborted.push(AbortedTransaction {

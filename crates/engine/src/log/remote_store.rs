@@ -42,7 +42,7 @@ impl RemoteSegment {
             end.is_some_and(|end| end.epoch == entry.leader_epoch && entry.end_offset() <= end.end_offset)
         };
         match self.entries.iter().rposition(is_shared) {
-            Some(place) if place + 1 < self.entries.len() => Some(self.entries[place].end_offset()),
+            Some(index) if index + 1 < self.entries.len() => Some(self.entries[index].end_offset()),
             None if !self.entries.is_empty() => None,
             // Compaction may have left a gap at the end, or no batch at all.
             _ => Some(self.end.min(log_end)),
@@ -56,8 +56,8 @@ impl RemoteSegment {
 
     /// Its leader may have forgotten the epochs before its log start offset, so the batch itself counts first.
     pub(super) fn epoch_at(&self, offset: Offset) -> Option<LeaderEpoch> {
-        let place = self.entries.partition_point(|entry| entry.end_offset() <= offset);
-        let entry = self.entries.get(place).filter(|entry| entry.base_offset <= offset);
+        let index = self.entries.partition_point(|entry| entry.end_offset() <= offset);
+        let entry = self.entries.get(index).filter(|entry| entry.base_offset <= offset);
         entry.map(|entry| entry.leader_epoch).or(self.epochs.at(offset))
     }
 }
@@ -143,8 +143,8 @@ impl RemoteStore {
 
     pub(crate) fn add(&mut self, partition: PartitionId, remote: RemoteSegment) {
         let all = self.segments.or_default(partition);
-        let place = all.partition_point(|other| other.segment.base <= remote.segment.base);
-        all.insert(place, Rc::new(remote));
+        let index = all.partition_point(|other| other.segment.base <= remote.segment.base);
+        all.insert(index, Rc::new(remote));
     }
 
     pub(crate) fn remove(&mut self, partition: PartitionId, remote: &Rc<RemoteSegment>) {

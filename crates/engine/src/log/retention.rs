@@ -42,9 +42,9 @@ impl Log {
     pub fn deletable(&self, breach: Breach, high_watermark: Offset, now: Timestamp) -> usize {
         let config = &self.config;
         let mut spare = config.disk_limits()[1].and_then(|limit| self.bytes().checked_sub(limit));
-        let is_due = |(place, segment): &(usize, &Segment)| {
-            let is_active = place + 1 == self.segments.len();
-            let end = self.segment_end(*place);
+        let is_due = |(index, segment): &(usize, &Segment)| {
+            let is_active = index + 1 == self.segments.len();
+            let end = self.segment_end(*index);
             let has_passed = match breach {
                 Breach::StartOffset => !is_active && end <= self.start,
                 _ if !config.cleanup.delete => false,

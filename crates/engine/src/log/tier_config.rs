@@ -71,9 +71,9 @@ impl LogConfig {
         Err(refusal.to_owned())
     }
 
-    fn check_limits(&self, place: usize) -> Result<(), String> {
-        let (unit, total, local) = (UNITS[place], self.total_limits()[place], self.local_limits()[place]);
-        let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][place];
+    fn check_limits(&self, index: usize) -> Result<(), String> {
+        let (unit, total, local) = (UNITS[index], self.total_limits()[index], self.local_limits()[index]);
+        let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][index];
         let effective = if local == AS_TOTAL { total } else { local };
         let invalid = format!("Invalid value {local} for configuration local.retention.{unit}: Value must not be");
         Err(if total >= 0 && local == -1 {

@@ -49,9 +49,9 @@ impl Log {
     /// A copy for the store of the segment with the offset `from`. It must be closed, and before the last stable offset
     /// (`RLMCopyTask.candidateLogSegments`).
     pub(crate) fn next_copy(&self, from: Offset, high_watermark: Offset, now: Timestamp) -> Option<RemoteSegment> {
-        let place = self.segment_of(self.start.max(from));
-        let (segment, end) = (self.segments[place], self.segments.get(place + 1)?.base);
-        let is_due = self.config.copies() && end <= self.last_stable(high_watermark) && !self.delays_copy(place, now);
+        let index = self.segment_of(self.start.max(from));
+        let (segment, end) = (self.segments[index], self.segments.get(index + 1)?.base);
+        let is_due = self.config.copies() && end <= self.last_stable(high_watermark) && !self.delays_copy(index, now);
         is_due.then(|| RemoteSegment {
             segment,
             end,
@@ -61,10 +61,10 @@ impl Log {
     }
 
     /// Whether a segment is within all lags that have a limit. A lag of 0 is always over.
-    fn delays_copy(&self, place: usize, now: Timestamp) -> bool {
+    fn delays_copy(&self, index: usize, now: Timestamp) -> bool {
         let [time_us, bytes] = self.config.copy_lags();
-        let age_us = u64::try_from(now - self.segments[place].largest_timestamp()).unwrap_or(u64::MAX);
-        let later = self.segments[place + 1..].iter();
+        let age_us = u64::try_from(now - self.segments[index].largest_timestamp()).unwrap_or(u64::MAX);
+        let later = self.segments[index + 1..].iter();
         let later_bytes: u64 = later.map(|segment| u64::from(segment.bytes)).sum();
         time_us.or(bytes).is_some()
             && time_us.is_none_or(|lag| age_us < lag)

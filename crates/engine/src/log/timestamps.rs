@@ -12,8 +12,8 @@ impl Log {
         let in_store = freed.and_then(|freed| self.search(freed, from, self.start));
         in_store.or_else(|| {
             let mut segments = self.segments.iter();
-            let place = segments.position(|segment| segment.largest_timestamp() >= from)?;
-            self.search_segment(place, from, self.start)
+            let index = segments.position(|segment| segment.largest_timestamp() >= from)?;
+            self.search_segment(index, from, self.start)
         })
     }
 
@@ -25,16 +25,16 @@ impl Log {
             .iter()
             .filter_map(|segment| Some(segment.largest?.0))
             .max()?;
-        let place = self
+        let index = self
             .segments
             .iter()
             .position(|segment| segment.largest_timestamp() == largest)?;
-        self.search_segment(place, largest, 0)
+        self.search_segment(index, largest, 0)
     }
 
-    fn search_segment(&self, place: usize, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
+    fn search_segment(&self, index: usize, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
         self.search(
-            self.segments[place].base.max(start)..self.segment_end(place),
+            self.segments[index].base.max(start)..self.segment_end(index),
             from,
             start,
         )
@@ -46,9 +46,9 @@ impl Log {
             if entry.batch.marker().is_some() {
                 return Some((entry.base_offset, entry.batch.max_timestamp()));
             }
-            for place in entry.place_of(start)..entry.batch.len() as usize {
-                if entry.batch.timestamp_at(place) >= from {
-                    return Some((entry.offset_at(place), entry.batch.timestamp_at(place)));
+            for index in entry.place_of(start)..entry.batch.len() as usize {
+                if entry.batch.timestamp_at(index) >= from {
+                    return Some((entry.offset_at(index), entry.batch.timestamp_at(index)));
                 }
             }
         }

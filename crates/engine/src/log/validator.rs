@@ -8,11 +8,11 @@ use std::rc::Rc;
 impl LogConfig {
     /// The reason why the topic refuses one record of a batch: `INVALID_RECORD` without a key in a compacted topic, or
     /// `INVALID_TIMESTAMP`. Then the whole batch is refused (KIP-467).
-    pub fn refuses(&self, batch: &Batch, place: usize, now: Micros) -> Option<ErrorCode> {
-        if self.cleanup.compact && batch.records()[place].key.is_none() {
+    pub fn refuses(&self, batch: &Batch, index: usize, now: Micros) -> Option<ErrorCode> {
+        if self.cleanup.compact && batch.records()[index].key.is_none() {
             return Some(ErrorCode::InvalidRecord);
         }
-        let ahead_us = batch.timestamp_at(place) - now.cast_signed();
+        let ahead_us = batch.timestamp_at(index) - now.cast_signed();
         let limit = if ahead_us > 0 {
             self.timestamp_after_max
         } else {
@@ -27,9 +27,9 @@ impl LogConfig {
     #[inline]
     pub(crate) fn has_oversized_record(&self, batch: &Batch, dictionary: &Dictionary) -> bool {
         let limit = self.max_decompressed_bytes;
-        let is_oversized = |(place, record): (usize, &super::Record)| {
+        let is_oversized = |(index, record): (usize, &super::Record)| {
             let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
-            let header_bytes = batch.headers().get(place).map_or(NO_HEADER_BYTES, |own| own.bytes);
+            let header_bytes = batch.headers().get(index).map_or(NO_HEADER_BYTES, |own| own.bytes);
             record_bytes(0, 0, key_bytes, Some(record.value_bytes), header_bytes) > limit
         };
         batch.plain_bytes() > limit

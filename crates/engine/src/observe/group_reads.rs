@@ -61,9 +61,9 @@ impl Focus<'_> {
 
     fn share_group_reads(&self) -> impl Iterator<Item = GroupReads> {
         let groups = self.topic().share_groups.iter().enumerate();
-        groups.map(|(place, group)| {
+        groups.map(|(index, group)| {
             let name = group.name.as_str().into();
-            let counted = self.writes().share.group(place);
+            let counted = self.writes().share.group(index);
             let skipped = self.topic_partitions().map(|(id, _)| {
                 let records = self.share_states.began(id, &name).unwrap_or(0);
                 NeverRead {

@@ -107,9 +107,9 @@ impl Focus<'_> {
             .map(|(broker, _)| broker)
             .find(|broker| self.is_there(broker.id().into()) && broker.coordinates(name));
         let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
-        let members = consumers.filter_map(|place| {
-            let (consumer, _) = self.nodes.share_consumers.get(place)?;
-            let node = NodeId::ShareConsumer(u8::try_from(place + 1).ok()?);
+        let members = consumers.filter_map(|index| {
+            let (consumer, _) = self.nodes.share_consumers.get(index)?;
+            let node = NodeId::ShareConsumer(u8::try_from(index + 1).ok()?);
             let mut joined = group.into_iter().flat_map(ShareGroup::members);
             Some(ShareMemberView {
                 node,

@@ -140,11 +140,11 @@ impl<'w> Focus<'w> {
 
     /// What the group has processed of the topic.
     pub(crate) fn applied(self) -> Option<&'w Sink> {
-        let place = self
+        let index = self
             .setup
             .topics_of(self.group)
             .iter()
             .position(|topic| *topic == self.topic)?;
-        self.world().downstreams[self.group].sink(place)
+        self.world().downstreams[self.group].sink(index)
     }
 }

@@ -52,8 +52,8 @@ impl World {
     /// The producer with that number, from 1.
     #[must_use]
     pub fn producer(&self, number: u8) -> Option<&Producer> {
-        let place = usize::from(number).checked_sub(1)?;
-        self.nodes.producers.get(place).map(|(producer, _)| producer)
+        let index = usize::from(number).checked_sub(1)?;
+        self.nodes.producers.get(index).map(|(producer, _)| producer)
     }
 
     /// Number of records that wait in front of the `send()` of that producer, from 1.

@@ -229,12 +229,12 @@ impl Processes {
 
     pub(super) fn resident(&self, node: NodeId) -> Option<&Resident> {
         self.place(node)
-            .and_then(|(process, place)| self.all[process].residents.get(place))
+            .and_then(|(process, index)| self.all[process].residents.get(index))
     }
 
     pub(super) fn resident_mut(&mut self, node: NodeId) -> Option<&mut Resident> {
-        let (process, place) = self.place(node)?;
-        self.all[process].residents.get_mut(place)
+        let (process, index) = self.place(node)?;
+        self.all[process].residents.get_mut(index)
     }
 
     /// The current incarnation of a node.
@@ -252,11 +252,11 @@ impl Processes {
         if self.calm {
             return Reachability::Handled;
         }
-        let Some((process, place)) = self.place(node) else {
+        let Some((process, index)) = self.place(node) else {
             return Reachability::Handled;
         };
         let process = &self.all[process];
-        let Some(resident) = process.residents.get(place) else {
+        let Some(resident) = process.residents.get(index) else {
             return Reachability::Void;
         };
         let is_next_incarnation = connects && !incarnation.is_multiple_of(2) && resident.incarnation == incarnation + 1;
@@ -273,11 +273,11 @@ impl Processes {
 
     /// Returns whether a node handles inputs now.
     pub(super) fn is_running(&self, node: NodeId) -> bool {
-        let Some((process, place)) = self.place(node).filter(|_| !self.calm) else {
+        let Some((process, index)) = self.place(node).filter(|_| !self.calm) else {
             return true;
         };
         let process = &self.all[process];
-        let is_there = process.residents.get(place).is_some_and(Resident::is_there);
+        let is_there = process.residents.get(index).is_some_and(Resident::is_there);
         is_there && process.state != ProcessState::Paused
     }
 

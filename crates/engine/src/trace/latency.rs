@@ -26,9 +26,9 @@ fn place(value: Micros) -> usize {
 }
 
 /// The largest value of a bucket.
-fn upper_us(place: usize) -> Micros {
-    let shift = (place / HALF).saturating_sub(1);
-    let part = (place - shift * HALF) as u64;
+fn upper_us(index: usize) -> Micros {
+    let shift = (index / HALF).saturating_sub(1);
+    let part = (index - shift * HALF) as u64;
     ((part + 1) << shift) - 1
 }
 
@@ -56,10 +56,10 @@ impl LatencyHistogram {
     pub fn percentile_us(&self, permille: u64) -> Micros {
         let wanted = (self.count * permille.min(1000)).div_ceil(1000).max(1);
         let mut seen = 0;
-        for (place, count) in self.buckets.iter().enumerate() {
+        for (index, count) in self.buckets.iter().enumerate() {
             seen += u64::from(*count);
             if seen >= wanted {
-                return upper_us(place);
+                return upper_us(index);
             }
         }
         0

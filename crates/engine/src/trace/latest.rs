@@ -50,27 +50,27 @@ impl<T> Latest<T> {
     }
 
     /// The element at an index, counted from the oldest.
-    pub(super) fn get(&self, place: usize) -> Option<&T> {
+    pub(super) fn get(&self, index: usize) -> Option<&T> {
         let (older, newer) = self.halves();
-        match place.checked_sub(older.len()) {
-            None => older.get(place),
-            Some(place) => newer.get(place),
+        match index.checked_sub(older.len()) {
+            None => older.get(index),
+            Some(index) => newer.get(index),
         }
     }
 
     /// The elements from an index on, the oldest first.
-    pub(super) fn from(&self, place: usize) -> Chain<Iter<'_, T>, Iter<'_, T>> {
+    pub(super) fn from(&self, index: usize) -> Chain<Iter<'_, T>, Iter<'_, T>> {
         let (older, newer) = self.halves();
-        let within = place.min(older.len());
-        let beyond = (place - within).min(newer.len());
+        let within = index.min(older.len());
+        let beyond = (index - within).min(newer.len());
         older[within..].iter().chain(&newer[beyond..])
     }
 
     /// The elements before an index, the oldest first.
-    pub(super) fn until(&self, place: usize) -> Chain<Iter<'_, T>, Iter<'_, T>> {
+    pub(super) fn until(&self, index: usize) -> Chain<Iter<'_, T>, Iter<'_, T>> {
         let (older, newer) = self.halves();
-        let within = place.min(older.len());
-        let beyond = (place - within).min(newer.len());
+        let within = index.min(older.len());
+        let beyond = (index - within).min(newer.len());
         older[..within].iter().chain(&newer[..beyond])
     }
 
@@ -91,12 +91,12 @@ mod tests {
             (0..pushed).for_each(|n| latest.push(n));
             let expected: Vec<i32> = (pushed.max(5) - 5..pushed).collect();
             assert_eq!(latest.len(), expected.len());
-            for place in 0..7 {
-                let (before, after) = expected.split_at(place.min(expected.len()));
-                assert_eq!(latest.get(place), after.first());
+            for index in 0..7 {
+                let (before, after) = expected.split_at(index.min(expected.len()));
+                assert_eq!(latest.get(index), after.first());
                 assert!(
-                    latest.from(place).eq(after) && latest.until(place).eq(before),
-                    "{pushed} {place}"
+                    latest.from(index).eq(after) && latest.until(index).eq(before),
+                    "{pushed} {index}"
                 );
             }
         }

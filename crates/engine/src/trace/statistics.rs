@@ -49,23 +49,23 @@ impl Statistics {
 
     /// Adds a topic to those that an earlier group reads. That group has no consumers.
     pub(crate) fn subscribe_later(&mut self, topic: usize, group: usize) {
-        let place = self.reads.partition_point(|reads| reads.of.1 <= group);
+        let index = self.reads.partition_point(|reads| reads.of.1 <= group);
         let reads = Reads {
             of: (topic, group),
             topic: self.ids[topic],
             ..Reads::default()
         };
-        self.reads.insert(place, reads);
-        for part in self.consumers.iter_mut().filter(|part| part.start >= place) {
+        self.reads.insert(index, reads);
+        for part in self.consumers.iter_mut().filter(|part| part.start >= index) {
             *part = part.start + 1..part.end + 1;
         }
     }
 
     /// Takes a topic away from a group that has no consumers, if it reads it.
     pub(crate) fn unsubscribe(&mut self, topic: usize, group: usize) {
-        if let Some(place) = self.reads.iter().position(|reads| reads.of == (topic, group)) {
-            self.reads.remove(place);
-            for part in self.consumers.iter_mut().filter(|part| part.start > place) {
+        if let Some(index) = self.reads.iter().position(|reads| reads.of == (topic, group)) {
+            self.reads.remove(index);
+            for part in self.consumers.iter_mut().filter(|part| part.start > index) {
                 *part = part.start - 1..part.end - 1;
             }
         }

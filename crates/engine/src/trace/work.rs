@@ -82,8 +82,8 @@ impl WorkCounters {
     }
 
     fn add_gone(&mut self, receives: u32) {
-        let place = (receives.max(1) as usize).min(Self::MAX_RECEIVES) - 1;
-        self.by_receives[place] += 1;
+        let index = (receives.max(1) as usize).min(Self::MAX_RECEIVES) - 1;
+        self.by_receives[index] += 1;
     }
 
     fn add_processed(&mut self, fact: &WorkFact) {

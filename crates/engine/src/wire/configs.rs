@@ -142,9 +142,9 @@ impl Configs {
 
     pub(super) fn apply(&mut self, entry: &ConfigEntry) {
         match (self.place(&entry.resource, &entry.name), &entry.value) {
-            (Ok(place), Some(_)) => self.0[place] = entry.clone(),
-            (Ok(place), None) => _ = self.0.remove(place),
-            (Err(place), Some(_)) => self.0.insert(place, entry.clone()),
+            (Ok(index), Some(_)) => self.0[index] = entry.clone(),
+            (Ok(index), None) => _ = self.0.remove(index),
+            (Err(index), Some(_)) => self.0.insert(index, entry.clone()),
             (Err(_), None) => {}
         }
     }

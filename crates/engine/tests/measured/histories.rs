@@ -170,8 +170,8 @@ fn one_record() -> Command {
 }
 
 fn number(member: &str) -> Option<u8> {
-    let place = ["A", "B", "C"].iter().position(|name| *name == member)?;
-    u8::try_from(place + 1).ok()
+    let index = ["A", "B", "C"].iter().position(|name| *name == member)?;
+    u8::try_from(index + 1).ok()
 }
 
 /// Partitions that come or go at the same moment are one call.

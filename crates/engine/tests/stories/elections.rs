@@ -50,7 +50,7 @@ fn play_with(story: &Value, rebalances_in: Option<usize>) -> Played {
     let mut cluster = Cluster::new(&setup);
     cluster.place(&story["settings"]["replicas"]);
     let mut differences = Vec::new();
-    for (place, step) in steps.iter().enumerate() {
+    for (index, step) in steps.iter().enumerate() {
         let (Some(at), Some(check_at), Some(action)) =
             (moment(&step["at"]), moment(&step["check_at"]), step["do"].as_str())
         else {
@@ -60,7 +60,7 @@ fn play_with(story: &Value, rebalances_in: Option<usize>) -> Played {
         if let Err(what) = cluster.act(action) {
             return Played::Needs(what);
         }
-        if rebalances_in == Some(place) {
+        if rebalances_in == Some(index) {
             cluster.run_until(check_at - 5 * SECOND);
             cluster.act("elect:preferred").expect("that is an action");
         }

@@ -113,12 +113,12 @@ fn play_all(stories: &[Recorded]) -> Vec<Played> {
         let hands = (0..threads).map(|first| {
             scope.spawn(move || {
                 let mine = stories.iter().enumerate().skip(first).step_by(threads);
-                mine.map(|(place, story)| (place, play(story))).collect::<Vec<_>>()
+                mine.map(|(index, story)| (index, play(story))).collect::<Vec<_>>()
             })
         });
         for hand in hands.collect::<Vec<_>>() {
-            for (place, played) in hand.join().expect("a story must not end in a panic") {
-                results[place] = played;
+            for (index, played) in hand.join().expect("a story must not end in a panic") {
+                results[index] = played;
             }
         }
     });

@@ -20,7 +20,7 @@ fn the_cleaner_leaves_what_kafkas_leaves() {
     for scenario in files::json::<Value>("compaction.json") {
         let mut log = Log::new(log_config(&scenario["config"]).into(), 0);
         let (mut dictionary, mut high_watermark) = (Dictionary::default(), 0);
-        for (place, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
+        for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let now = || micros(&op["t"]).cast_unsigned();
             if op["t"].is_number() {
                 log.producers_mut().expire(now(), EXPIRATION_US);
@@ -38,7 +38,7 @@ fn the_cleaner_leaves_what_kafkas_leaves() {
                     let fields = expected.as_object_mut().expect("an object");
                     fields.retain(|field, _| field != "why" && field != "first_uncleanable_offset_raw");
                     let got = clean(&mut log, high_watermark, now(), &dictionary);
-                    tally.case(&format!("{} step {place}", scenario["id"]), &expected, &got);
+                    tally.case(&format!("{} step {index}", scenario["id"]), &expected, &got);
                 }
                 other => panic!("no such step: {other}"),
             }
@@ -83,8 +83,8 @@ fn clean(log: &mut Log, high_watermark: u64, now: Micros, dictionary: &Dictionar
     });
     if cleanable.clean_bytes + cleanable.dirty_bytes > 0 {
         log.clean(&cleanable, now, dictionary, &mut |_| {});
-        let segments = log.segments().iter().enumerate().map(|(place, segment)| {
-            let entries = log.entries_between(segment.base, log.segment_end(place));
+        let segments = log.segments().iter().enumerate().map(|(index, segment)| {
+            let entries = log.entries_between(segment.base, log.segment_end(index));
             let batches: Vec<Value> = entries.map(|entry| described(entry, dictionary)).collect();
             json!({ "base_offset": segment.base, "batches": batches })
         });

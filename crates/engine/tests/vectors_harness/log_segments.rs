@@ -20,7 +20,7 @@ fn a_log_has_the_segments_of_kafkas() {
     for scenario in files::json::<Value>("log_segments.json") {
         let config: LogConfig = log_config(&scenario["config"]);
         let (mut log, mut high_watermark) = (Log::new(config.into(), 0), 0);
-        for (place, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
+        for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let Some(got) = replay(op, &mut log, &mut high_watermark) else {
                 continue;
             };
@@ -28,7 +28,7 @@ fn a_log_has_the_segments_of_kafkas() {
             let unused = ["bytes_returned", "outcome", "code", "retriable", "exception"];
             let fields = expected.as_object_mut().expect("an object");
             fields.retain(|field, _| !unused.contains(&field.as_str()));
-            tally.case(&format!("{} step {place}", scenario["id"]), &expected, &got);
+            tally.case(&format!("{} step {index}", scenario["id"]), &expected, &got);
         }
     }
     tally.finish_with(" steps");
@@ -84,13 +84,13 @@ fn append(op: &Value, log: &mut Log, high_watermark: &mut u64, now: Micros) -> V
     let mut dictionary = Dictionary::default();
     let subject = dictionary.key("k").expect("there is room");
     let mut builder = BatchBuilder::new(now, u32::MAX);
-    for (place, timestamp) in op["record_ts"].as_array().expect("a list").iter().enumerate() {
+    for (index, timestamp) in op["record_ts"].as_array().expect("a list").iter().enumerate() {
         let record = Record {
             key: None,
             subject,
             sequence: 1,
             value: None,
-            value_bytes: op["value_bytes"][place].as_u64().expect("a size") as u32,
+            value_bytes: op["value_bytes"][index].as_u64().expect("a size") as u32,
             timestamp_delta_us: 0,
         };
         builder.try_add_with(record, (None, Some(micros(timestamp))), now, &dictionary);
@@ -117,8 +117,8 @@ fn append(op: &Value, log: &mut Log, high_watermark: &mut u64, now: Micros) -> V
 }
 
 fn segments(log: &Log) -> Vec<Value> {
-    let described = log.segments().iter().enumerate().map(|(place, segment)| {
-        let indexes = log.indexes(place);
+    let described = log.segments().iter().enumerate().map(|(index, segment)| {
+        let indexes = log.indexes(index);
         let times: Vec<_> = indexes.times.iter().map(|(us, offset)| (us / 1000, offset)).collect();
         json!({
             "base": segment.base,

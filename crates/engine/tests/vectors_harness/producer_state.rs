@@ -19,14 +19,14 @@ fn a_log_knows_its_producers_as_kafkas_does() {
     let mut tally = Tally::new("producer_state");
     for scenario in files::json::<Value>("producer_state.json") {
         let mut leader = Leader::default();
-        for (place, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
+        for (index, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
             let mut expected = op["result"].clone();
             if let Some(fields) = expected.as_object_mut() {
                 fields.retain(|field, _| !["code", "retriable", "exception"].contains(&field.as_str()));
             }
-            let got = leader.replay(op, place as u64);
+            let got = leader.replay(op, index as u64);
             let got = got.unwrap_or_else(|error| json!({ "outcome": "error", "error": error.name() }));
-            let id = format!("{} step {place}", scenario["id"]);
+            let id = format!("{} step {index}", scenario["id"]);
             tally.case(&id, &(expected, &op["state"]), &(got, &leader.state()));
         }
     }

@@ -78,16 +78,16 @@ pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) 
         _ => (&[][..], rows.as_slice()),
     };
     let widest = rows.iter().map(Vec::len).chain([header.len()]).max().unwrap_or(0);
-    let column = |place: usize| {
-        let named = header.get(place).filter(|name| !name.is_empty()).cloned();
-        let what = names.get(place).copied();
+    let column = |index: usize| {
+        let named = header.get(index).filter(|name| !name.is_empty()).cloned();
+        let what = names.get(index).copied();
         Column {
-            field: Field::Column(place),
+            field: Field::Column(index),
             name: named
                 .or(what.map(|what| what.name().to_owned()))
-                .unwrap_or_else(|| ["column ", &(place + 1).to_string()].concat()),
+                .unwrap_or_else(|| ["column ", &(index + 1).to_string()].concat()),
             what,
-            cells: rows.iter().map(|row| row.get(place).cloned()).collect(),
+            cells: rows.iter().map(|row| row.get(index).cloned()).collect(),
         }
     };
     ((0..widest.min(MAX_FIELDS)).map(column).collect(), has_header)
@@ -120,14 +120,14 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
     for (row, value) in values.take(MAX_ROWS).enumerate() {
         for (path, text) in json_fields(value, MAX_FIELDS).unwrap_or_default() {
             let field = Field::Path(path.clone());
-            let place = columns
+            let index = columns
                 .iter()
                 .position(|column| column.field == field)
                 .unwrap_or(columns.len());
-            if place == MAX_FIELDS {
+            if index == MAX_FIELDS {
                 continue;
             }
-            if place == columns.len() {
+            if index == columns.len() {
                 columns.push(Column {
                     field,
                     name: if path.is_empty() { "key".to_owned() } else { path },
@@ -135,7 +135,7 @@ fn of_json<'a>(values: impl Iterator<Item = &'a str>) -> Vec<Column> {
                     cells: Vec::new(),
                 });
             }
-            let cells = &mut columns[place].cells;
+            let cells = &mut columns[index].cells;
             // Earlier rows did not have this field.
             cells.resize(row, None);
             cells.push(text);

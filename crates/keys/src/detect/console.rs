@@ -31,7 +31,7 @@ fn begins(record: &str) -> bool {
 
 fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
     let (mut rest, mut parts, mut separator) = (example, Vec::new(), "");
-    for (place, (name, what)) in NAMES.into_iter().enumerate() {
+    for (index, (name, what)) in NAMES.into_iter().enumerate() {
         let Some(field) = rest.strip_prefix(name) else { continue };
         let field = field.strip_prefix("NOT_PRESENT").unwrap_or(field);
         rest = field
@@ -45,7 +45,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         };
         parts.push((before, what));
         // The text between two names is the separator between all fields.
-        let next = NAMES[place + 1..].iter().filter_map(|(name, _)| rest.find(name)).min();
+        let next = NAMES[index + 1..].iter().filter_map(|(name, _)| rest.find(name)).min();
         separator = match next.filter(|next| (1..=MAX_SEPARATOR).contains(next)) {
             Some(next) => &rest[..next],
             None if separator.is_empty() => first_marks(rest),
@@ -80,7 +80,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         return None;
     }
     let last = unnamed(&rests, separator).into_iter().enumerate();
-    parts.extend(last.map(|(place, what)| (separator_after(named + place, separator), what)));
+    parts.extend(last.map(|(index, what)| (separator_after(named + index, separator), what)));
     Some(Pattern::from_parts(parts, end))
 }
 

@@ -44,7 +44,7 @@ pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<Fi
         .collect();
     let open = |found: &[Option<FieldKind>]| {
         (0..columns.len())
-            .filter(|place| found[*place].is_none())
+            .filter(|index| found[*index].is_none())
             .collect::<Vec<_>>()
     };
     for partition in open(&found) {
@@ -55,12 +55,12 @@ pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<Fi
             }
         }
     }
-    for place in open(&found) {
-        let column = &columns[place];
+    for index in open(&found) {
+        let column = &columns[index];
         if is_counting(column) {
-            found[place] = Some(FieldKind::Offset);
+            found[index] = Some(FieldKind::Offset);
         } else if !found.contains(&Some(FieldKind::Partition)) && is_partition_of(column, keys) {
-            found[place] = Some(FieldKind::Partition);
+            found[index] = Some(FieldKind::Partition);
         }
     }
     found

@@ -116,7 +116,7 @@ pub fn detect_written(start: &[u8], layout: Layout) -> Guess {
 fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
     let (columns, has_header) = columns(start, &format, has_header);
     let roles = Roles::from_columns(&columns);
-    let field = |place| Roles::field(&columns, place);
+    let field = |index| Roles::field(&columns, index);
     let none = if format.is_json() {
         Field::Path("key".to_owned())
     } else {
@@ -135,7 +135,7 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
     };
     let mut guess = written(&columns, layout);
     if let (None, Some(key), Some(other)) = (&guess.doubt, roles.key, roles.other_key) {
-        let named = |place: usize| format!("{} is the key", columns[place].name.trim());
+        let named = |index: usize| format!("{} is the key", columns[index].name.trim());
         let with_other = Layout {
             key: columns[other].field.clone(),
             ..guess.layout.clone()

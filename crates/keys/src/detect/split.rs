@@ -203,7 +203,7 @@ mod tests {
         KEYS.iter()
             .zip(PARTITIONS)
             .enumerate()
-            .map(|(place, (key, partition))| write(key, partition, place))
+            .map(|(index, (key, partition))| write(key, partition, index))
             .collect()
     }
 

@@ -289,27 +289,27 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         .iter()
         .position(|(_, what)| matches!(what, FieldKind::Value | FieldKind::JsonValue));
     let keys: Vec<usize> = (0..parts.len())
-        .filter(|place| parts[*place].1 == FieldKind::Key)
+        .filter(|index| parts[*index].1 == FieldKind::Key)
         .collect();
-    let in_front = keys.iter().rfind(|place| value.is_none_or(|value| **place < value));
+    let in_front = keys.iter().rfind(|index| value.is_none_or(|value| **index < value));
     let Some(key) = in_front.or(keys.first()).copied() else {
         return Pattern::from_parts(parts, behind);
     };
     // Numbers in brackets are partitions, unless their values show another meaning.
-    let numbers = |place: usize| {
-        columns[place]
+    let numbers = |index: usize| {
+        columns[index]
             .iter()
             .map(|text| text.parse().unwrap_or(-1))
             .collect::<Vec<i64>>()
     };
     let others: Vec<usize> = (0..parts.len())
-        .filter(|place| parts[*place].1 == FieldKind::Other)
+        .filter(|index| parts[*index].1 == FieldKind::Other)
         .collect();
-    let values: Vec<Vec<i64>> = others.iter().map(|place| numbers(*place)).collect();
-    for (place, what) in others.iter().zip(metadata::of_numbers(&values, &columns[key])) {
+    let values: Vec<Vec<i64>> = others.iter().map(|index| numbers(*index)).collect();
+    for (index, what) in others.iter().zip(metadata::of_numbers(&values, &columns[key])) {
         let has_partition = parts.iter().any(|(_, what)| *what == FieldKind::Partition);
-        let is_number = numbers(*place).iter().all(|number| *number >= 0);
-        parts[*place].1 = what.unwrap_or(match has_partition {
+        let is_number = numbers(*index).iter().all(|number| *number >= 0);
+        parts[*index].1 = what.unwrap_or(match has_partition {
             _ if !is_number => FieldKind::Other,
             true => FieldKind::Offset,
             false => FieldKind::Partition,
@@ -320,23 +320,23 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         .position(|(_, what)| *what == FieldKind::Partition)
         .map(numbers);
     // In reverse order, because one field may become several.
-    for place in keys.into_iter().rev() {
-        let (inside, behind_key) = if place == key {
+    for index in keys.into_iter().rev() {
+        let (inside, behind_key) = if index == key {
             headers_key_and_numbers(&columns[key], partitions.as_deref())
         } else {
-            let numbers = only_numbers(&columns[place], &columns[key]);
+            let numbers = only_numbers(&columns[index], &columns[key]);
             (
                 numbers.unwrap_or_else(|| vec![(String::new(), FieldKind::Topic)]),
                 String::new(),
             )
         };
-        let (before, _) = parts.remove(place);
-        if let Some((next, _)) = parts.get_mut(place) {
+        let (before, _) = parts.remove(index);
+        if let Some((next, _)) = parts.get_mut(index) {
             next.insert_str(0, &behind_key);
         }
         let first = std::iter::once(before).chain(std::iter::repeat(String::new()));
         let inside = first.zip(inside).map(|(before, (text, what))| (before + &text, what));
-        parts.splice(place..place, inside.collect::<Vec<_>>());
+        parts.splice(index..index, inside.collect::<Vec<_>>());
     }
     with_text_value(&mut parts, &columns[key]);
     Pattern::from_parts(parts, behind)

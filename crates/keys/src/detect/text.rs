@@ -36,14 +36,14 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
 /// Finds the separator between key and value, if there is a value. It is mostly the same as between the other fields.
 fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<String> {
     let (before, last) = parts.last()?;
-    let place = parts.len() - 1;
+    let index = parts.len() - 1;
     let cells: Vec<_> = records
         .iter()
         .filter_map(|record| pattern.cut(record.as_bytes()))
         .collect();
     let keys: Vec<&str> = cells
         .iter()
-        .filter_map(|cells| std::str::from_utf8(cells[place]).ok())
+        .filter_map(|cells| std::str::from_utf8(cells[index]).ok())
         .collect();
     let has_same = keys.iter().all(|key| key.contains(before.as_str()));
     let between = if has_same {

@@ -171,8 +171,8 @@ mod tests {
 
     #[test]
     fn the_list_of_kinds_is_in_the_order_of_their_numbers() {
-        for (place, kind) in BadKind::ALL.into_iter().enumerate() {
-            assert_eq!(kind as usize, place);
+        for (index, kind) in BadKind::ALL.into_iter().enumerate() {
+            assert_eq!(kind as usize, index);
         }
     }
 

@@ -186,7 +186,7 @@ impl Delimited {
     /// Counts the empty lines in front of a row, and returns their length in bytes. The parser would drop them without
     /// counting.
     fn blank_lines(&mut self, rest: &[u8], collector: &mut Collector) -> usize {
-        for (place, byte) in rest.iter().enumerate() {
+        for (index, byte) in rest.iter().enumerate() {
             match byte {
                 b'\n' if self.after_cr => self.after_cr = false,
                 b'\n' | b'\r' => {
@@ -196,7 +196,7 @@ impl Delimited {
                 }
                 _ => {
                     self.after_cr = false;
-                    return place;
+                    return index;
                 }
             }
         }

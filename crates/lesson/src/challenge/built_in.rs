@@ -24,9 +24,9 @@ pub const CHALLENGES: [(&str, &str); 8] = challenges![
 static READ: [OnceLock<Scenario>; CHALLENGES.len()] = [const { OnceLock::new() }; CHALLENGES.len()];
 
 pub(crate) fn built_in(id: &str) -> Option<Scenario> {
-    let place = CHALLENGES.iter().position(|(known, _)| *known == id)?;
-    let read = READ[place].get_or_init(|| {
-        let read = Scenario::parse(CHALLENGES[place].1);
+    let index = CHALLENGES.iter().position(|(known, _)| *known == id)?;
+    let read = READ[index].get_or_init(|| {
+        let read = Scenario::parse(CHALLENGES[index].1);
         read.unwrap_or_else(|error| panic!("invariant scenario-is-valid: {id}.toml:{error}"))
     });
     Some(read.clone())

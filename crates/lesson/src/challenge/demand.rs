@@ -94,11 +94,11 @@ impl Demand {
         }
     }
 
-    /// Its limits for the database at that place; `None` if it is not about that one.
+    /// Its limits for the database at that index; `None` if it is not about that one.
     #[must_use]
-    pub fn limits_for(&self, place: usize) -> Option<&FlawLimits> {
+    pub fn limits_for(&self, index: usize) -> Option<&FlawLimits> {
         match &self.test {
-            DemandTest::Played { database, limits, .. } if database.is_none_or(|own| own == place) => Some(limits),
+            DemandTest::Played { database, limits, .. } if database.is_none_or(|own| own == index) => Some(limits),
             _ => None,
         }
     }
@@ -124,7 +124,7 @@ pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults:
         title: title?,
         test: test?,
         hint: hint?,
-        lesson: lesson?.map(|place| lessons[place]),
+        lesson: lesson?.map(|index| lessons[index]),
     })
 }
 

@@ -35,15 +35,15 @@ fn each_file_of_the_folder_is_built_in_under_an_id_of_its_own() {
 fn each_database_has_an_outage_among_the_demands() {
     for (id, _) in CHALLENGES {
         let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
-        for place in 0..challenge.databases.len() {
+        for index in 0..challenge.databases.len() {
             let demands = challenge
                 .demands
                 .iter()
-                .filter(|demand| demand.limits_for(place).is_some());
+                .filter(|demand| demand.limits_for(index).is_some());
             let mut fault_scenarios = demands.flat_map(Demand::fault_scenarios);
             assert!(
-                fault_scenarios.any(|one| challenge.fault_scenarios[*one].takes_down(place)),
-                "{id}, database {place}"
+                fault_scenarios.any(|one| challenge.fault_scenarios[*one].takes_down(index)),
+                "{id}, database {index}"
             );
         }
     }

@@ -32,8 +32,8 @@ pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
             Err(_) => doubts.add(setting.setting.name),
         }
     }
-    if let Err((place, message)) = apply_all(&settings, setup) {
-        let name = settings[place].0.to_string();
+    if let Err((index, message)) = apply_all(&settings, setup) {
+        let name = settings[index].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
         faults.add(value.map_or_else(FilePosition::default, Value::place).error(message));
     }

@@ -37,10 +37,10 @@ impl JudgedGuesses {
             .last();
         let was_missed = earlier.is_some_and(|earlier| earlier.missed_on >= Some(today));
         guess.missed_on = (was_missed || !guess.is_right).then_some(today);
-        let place = self
+        let index = self
             .0
             .partition_point(|one| (&one.lesson, one.step) < (&guess.lesson, guess.step));
-        self.0.insert(place, guess);
+        self.0.insert(index, guess);
     }
 
     /// Those in one lesson.

@@ -59,13 +59,13 @@ impl InterviewQuestion {
     #[must_use]
     pub fn points(&self) -> Vec<&str> {
         let mut points: Vec<&str> = self.answer.iter().map(String::as_str).collect();
-        let cuts = points.iter().enumerate().flat_map(|(place, text)| {
+        let cuts = points.iter().enumerate().flat_map(|(index, text)| {
             text.match_indices(". ")
-                .map(move |(end, _)| (end.min(text.len() - end), place, end))
+                .map(move |(end, _)| (end.min(text.len() - end), index, end))
         });
-        if let Some((_, place, end)) = cuts.max() {
-            points.insert(place + 1, &points[place][end + 2..]);
-            points[place] = &points[place][..=end];
+        if let Some((_, index, end)) = cuts.max() {
+            points.insert(index + 1, &points[index][end + 2..]);
+            points[index] = &points[index][..=end];
         }
         points
     }

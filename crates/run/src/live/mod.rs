@@ -84,9 +84,9 @@ impl Feed {
         then.any(|entry| matches!(entry.input, JournalInput::Action(_)))
     }
 
-    /// The moment of the entry at that place, if it has arrived.
-    pub(crate) fn moment_of(&self, place: usize) -> Option<Micros> {
-        self.0.borrow().entries.get(place).map(|entry| entry.at_us)
+    /// The moment of the entry at that index, if it has arrived.
+    pub(crate) fn moment_of(&self, index: usize) -> Option<Micros> {
+        self.0.borrow().entries.get(index).map(|entry| entry.at_us)
     }
 }
 

@@ -209,11 +209,11 @@ impl FailedRecords {
 
     #[inline]
     fn at(&mut self, partition: PartitionId) -> &mut FailureCounts {
-        let place = usize::from(partition.topic.0);
-        if place >= self.ways.len() {
-            self.ways.resize(place + 1, FailureCounts::default());
+        let index = usize::from(partition.topic.0);
+        if index >= self.ways.len() {
+            self.ways.resize(index + 1, FailureCounts::default());
         }
-        &mut self.ways[place]
+        &mut self.ways[index]
     }
 
     /// A record has failed. Until it is processed, sent on or skipped, it blocks the records behind it.
@@ -270,8 +270,8 @@ impl FailedRecords {
     /// The application is done with that record. Returns it, if it has blocked the partition.
     fn moves_past(&mut self, partition: PartitionId, offset: Offset, event: &Event) -> Option<BlockingRecord> {
         let here = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
-        let place = self.stands.iter().position(|s| here(s) && s.offset <= offset)?;
-        let stood = self.stands.remove(place);
+        let index = self.stands.iter().position(|s| here(s) && s.offset <= offset)?;
+        let stood = self.stands.remove(index);
         // A record that is sent on or skipped at once has blocked nothing.
         if stood.since_us < event.at {
             let held = stood.paused_until_us.map(|_| partition);

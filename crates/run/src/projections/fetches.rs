@@ -84,11 +84,11 @@ impl Fetch {
             .take_while(move |entry| entry.base_offset < end)
             .flat_map(|entry| {
                 let records = entry.batch.records().iter().enumerate();
-                records.map(|(place, own)| {
+                records.map(|(index, own)| {
                     (
-                        entry.offset_at(place),
+                        entry.offset_at(index),
                         (own.subject, own.sequence),
-                        entry.batch.sent_us(place),
+                        entry.batch.sent_us(index),
                     )
                 })
             });

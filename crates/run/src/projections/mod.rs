@@ -322,8 +322,8 @@ impl Projections {
 
     /// Reports the return of a fenced broker. At the start of a run, that is no news.
     fn back(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
-        if let Some(place) = self.fenced.iter().position(|fenced| *fenced == broker) {
-            self.fenced.swap_remove(place);
+        if let Some(index) = self.fenced.iter().position(|fenced| *fenced == broker) {
+            self.fenced.swap_remove(index);
             self.mark(event, MarkKind::Stable, format!("broker {} is back", ids.of(broker)));
         }
     }

@@ -45,8 +45,8 @@ impl Script {
     /// Adds an action at a moment, in milliseconds. Actions of one moment keep their order.
     pub fn act(&mut self, at_ms: u64, action: impl Into<String>) {
         let at_us = at_ms * 1_000;
-        let place = self.actions.partition_point(|(earlier, _)| *earlier <= at_us);
-        self.actions.insert(place, (at_us, action.into()));
+        let index = self.actions.partition_point(|(earlier, _)| *earlier <= at_us);
+        self.actions.insert(index, (at_us, action.into()));
     }
 
     /// The actions with their moments, by time.

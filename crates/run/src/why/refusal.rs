@@ -66,9 +66,9 @@ impl PermissionStatus {
         }
         let (_, denied) = chain.iter().find_map(refused)?;
         let of_broker = chain.iter().position(|event| matches!(event.fact, Fact::Denied { .. }));
-        let place = of_broker.or_else(|| chain.iter().position(|event| refused(event).is_some()))?;
+        let index = of_broker.or_else(|| chain.iter().position(|event| refused(event).is_some()))?;
         let needed = Self::for_denied(denied, world);
-        let change = trace.before(chain[place].id).rev().find_map(|event| match event.fact {
+        let change = trace.before(chain[index].id).rev().find_map(|event| match event.fact {
             Fact::AclChanged {
                 permission,
                 is_deny,
@@ -77,7 +77,7 @@ impl PermissionStatus {
             _ => None,
         });
         if let Some((taken, true)) = change {
-            chain.truncate(place + 1);
+            chain.truncate(index + 1);
             chain.extend(trace.chain(taken));
         }
         Some(needed)

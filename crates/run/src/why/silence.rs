@@ -12,13 +12,13 @@ pub fn chain(trace: &Trace, event: &Event) -> Vec<Event> {
     if chain.is_empty() {
         chain.push(*event);
     }
-    for place in 0..chain.len() {
-        let heard_last = chain.get(place + 1);
-        let broke = silent(&chain[place], heard_last)
+    for index in 0..chain.len() {
+        let heard_last = chain.get(index + 1);
+        let broke = silent(&chain[index], heard_last)
             .into_iter()
-            .find_map(|node| what_broke(trace, &chain[place], node));
+            .find_map(|node| what_broke(trace, &chain[index], node));
         if let Some(broke) = broke.filter(|broke| !chain.iter().any(|link| link.id == broke.id)) {
-            chain.truncate(place + 1);
+            chain.truncate(index + 1);
             chain.extend(trace.chain(broke.id));
             break;
         }

@@ -27,8 +27,8 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of
     let pitch = (room.h / lamps.len().max(1) as f64).min(MAX_PITCH);
     let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
     let (mut wires, mut shapes) = (Vec::new(), Vec::new());
-    for (place, lamp) in lamps.iter().enumerate() {
-        let y = room.y + pitch * place as f64;
+    for (index, lamp) in lamps.iter().enumerate() {
+        let y = room.y + pitch * index as f64;
         let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
         let lit = lamp.alert.map(|_| severity_ink(lamp.severity()));
         shapes.extend(frame_with_lamp(frame, lit));

@@ -190,7 +190,7 @@ impl<'r> Sheet<'r> {
 
     /// Something that can be clicked, or only has a tooltip. No other thing has its id.
     pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, click: Click) -> &mut Thing {
-        let place = self.drawing.things.len();
+        let index = self.drawing.things.len();
         self.drawing.things.push(Thing {
             id,
             click,
@@ -199,7 +199,7 @@ impl<'r> Sheet<'r> {
             metrics: String::new(),
             value: None,
         });
-        &mut self.drawing.things[place]
+        &mut self.drawing.things[index]
     }
 
     /// Lets a click on that place choose a part of the board.

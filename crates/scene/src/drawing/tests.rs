@@ -34,13 +34,13 @@ pub(crate) fn text_faults(shapes: impl Iterator<Item = Shape>, sheet: Rect) -> V
     };
     let mut faults = Vec::new();
     let texts: Vec<(Rect, String)> = shapes.filter_map(text).collect();
-    for (place, (rect, text)) in texts.iter().enumerate() {
+    for (index, (rect, text)) in texts.iter().enumerate() {
         faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
         let is_stump = text
             .strip_suffix('…')
             .is_some_and(|kept| (1..4).contains(&kept.chars().count()));
         faults.extend(is_stump.then(|| format!("\"{text}\" is cut to nothing")));
-        let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
+        let covered = texts[..index].iter().filter(|(other, _)| other.overlaps(rect));
         faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
     }
     faults

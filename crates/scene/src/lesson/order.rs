@@ -20,15 +20,15 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
         Some(PathId::Interview) | None => BUILT_IN.iter().map(|(id, _)| *id).filter(|id| *id != EMPTY).collect(),
         Some(_) => return None,
     };
-    let place = all.iter().position(|known| *known == id)?;
-    let id = *all.get(place + 1)?;
+    let index = all.iter().position(|known| *known == id)?;
+    let id = *all.get(index + 1)?;
     question_of(id).map(|question| NextLesson { id, question })
 }
 
-/// The place among the questions before an interview: the second of nine.
+/// The index among the questions before an interview: the second of nine.
 pub fn place_before_interview(id: &str) -> Option<(usize, usize)> {
-    let place = BEFORE_AN_INTERVIEW.iter().position(|known| *known == id)?;
-    Some((place + 1, BEFORE_AN_INTERVIEW.len()))
+    let index = BEFORE_AN_INTERVIEW.iter().position(|known| *known == id)?;
+    Some((index + 1, BEFORE_AN_INTERVIEW.len()))
 }
 
 #[cfg(test)]

@@ -411,11 +411,11 @@ pub fn lessons(open: Option<&str>) -> Menu {
             )
         })
         .collect();
-    for (place, (id, _)) in CHALLENGES.into_iter().enumerate() {
+    for (index, (id, _)) in CHALLENGES.into_iter().enumerate() {
         let title = Scenario::built_in(id).map(|challenge| challenge.title);
         entries.push(Entry {
             current: open == Some(id),
-            heading: (place == 0).then_some("Challenges"),
+            heading: (index == 0).then_some("Challenges"),
             ..entry(title.unwrap_or_default(), "", MenuAction::Open(id))
         });
     }
@@ -505,8 +505,8 @@ mod tests {
     fn a_broker_is_cut_from_the_clients_or_from_one_other_broker() {
         let mut world = world();
         let menu = |world: &World| more(Submenu::Cut(BrokerId(3)), &world.first().view()).unwrap();
-        for place in [0, 2] {
-            let MenuAction::Act(cut) = &menu(&world).entries[place].does else {
+        for index in [0, 2] {
+            let MenuAction::Act(cut) = &menu(&world).entries[index].does else {
                 panic!("a cut")
             };
             world.command(cut);

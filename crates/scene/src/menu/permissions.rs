@@ -4,9 +4,9 @@ use super::{Menu, MenuAction, entry};
 use partitura_engine::sim::{Command, World};
 use partitura_run::why::permission_text;
 
-/// The menu of the right with that place among the needed ones.
-pub(super) fn menu(place: u16, world: &World) -> Option<Menu> {
-    let right = crate::permissions::needed(world).into_iter().nth(place.into())?;
+/// The menu of the right with that index among the needed ones.
+pub(super) fn menu(index: u16, world: &World) -> Option<Menu> {
+    let right = crate::permissions::needed(world).into_iter().nth(index.into())?;
     let mut entries = Vec::new();
     let mut is_given = false;
     for acl in world.authorizer().of_user(right.user()).deciding(&right) {

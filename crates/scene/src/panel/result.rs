@@ -130,7 +130,7 @@ pub type ResultMetrics = [u64; LINES.len()];
 #[must_use]
 pub fn metrics(world: Focus) -> ResultMetrics {
     let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
-    std::array::from_fn(|place| match &LINES[place] {
+    std::array::from_fn(|index| match &LINES[index] {
         line if line.column.is_some() => of_origin.value(line.measure, None),
         line => readings.value(line.measure, None),
     })

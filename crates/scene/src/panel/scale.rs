@@ -38,12 +38,12 @@ impl Scale {
 
     /// The value at a slider position.
     #[must_use]
-    pub fn value(self, place: u32) -> u64 {
-        let part = f64::from(place.min(WAY)) / f64::from(WAY);
+    pub fn value(self, index: u32) -> u64 {
+        let part = f64::from(index.min(WAY)) / f64::from(WAY);
         if self.is_even() {
             return self.min + (part * (self.max - self.min) as f64).round() as u64;
         }
-        if place >= WAY {
+        if index >= WAY {
             return self.max;
         }
         round(self.min + (part * self.span()).exp_m1().round() as u64).clamp(self.min, self.max)
@@ -87,10 +87,10 @@ mod tests {
         let scale = Scale { min: 0, max: 1_000_000 };
         assert_eq!((scale.value(0), scale.value(WAY)), (0, 1_000_000));
         assert_eq!(scale.value(WAY / 2), 1_000);
-        for place in 0..=WAY {
-            let value = scale.value(place);
+        for index in 0..=WAY {
+            let value = scale.value(index);
             assert_eq!(round(value), value);
-            assert!(value <= scale.value(place + 1));
+            assert!(value <= scale.value(index + 1));
         }
     }
 

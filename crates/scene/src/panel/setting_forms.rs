@@ -72,8 +72,8 @@ pub fn place_of(value: &str, forms: Forms) -> usize {
         is_open && form[..head(form)] == value[..head(value)]
     };
     let exactly = forms.iter().position(|(form, _)| *form == value);
-    let place = exactly.or_else(|| forms.iter().position(|(form, _)| alike(form)));
-    place.unwrap_or(forms.len().saturating_sub(1))
+    let index = exactly.or_else(|| forms.iter().position(|(form, _)| alike(form)));
+    index.unwrap_or(forms.len().saturating_sub(1))
 }
 
 #[cfg(test)]
@@ -85,9 +85,9 @@ mod tests {
     fn every_example_of_a_form_is_valid_and_recognised_as_that_form() {
         let mut seen = 0;
         for setting in Setting::all() {
-            for (place, (form, _)) in forms_of(setting).unwrap_or_default().iter().enumerate() {
+            for (index, (form, _)) in forms_of(setting).unwrap_or_default().iter().enumerate() {
                 assert_eq!(setting.canonical(form).as_deref(), Ok(*form), "{}", setting.name);
-                assert_eq!(place_of(form, forms_of(setting).unwrap_or_default()), place);
+                assert_eq!(place_of(form, forms_of(setting).unwrap_or_default()), index);
                 seen += 1;
             }
         }

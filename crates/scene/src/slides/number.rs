@@ -16,7 +16,7 @@ const OTHERS: [(&str, &Measure); 4] = [
 
 /// Name and value of the number after `turns` presses of its button. The lag is first, and follows the last one again.
 pub fn chosen(run: &Run, turns: usize) -> (String, String) {
-    let other = (turns % (OTHERS.len() + 1)).checked_sub(1).map(|place| OTHERS[place]);
+    let other = (turns % (OTHERS.len() + 1)).checked_sub(1).map(|index| OTHERS[index]);
     match other {
         Some((name, measure)) => (
             capitalised(name),

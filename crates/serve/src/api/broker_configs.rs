@@ -105,11 +105,11 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
     }
     for config in &mut configs {
         let (name, synonyms) = (&config.name, &mut config.synonyms);
-        let place = synonyms.partition_point(|(source, ..)| source.starts_with("DYNAMIC"));
+        let index = synonyms.partition_point(|(source, ..)| source.starts_with("DYNAMIC"));
         if let Some(value) = static_value(name, image, cx)
-            && synonyms.get(place).is_none_or(|(source, ..)| *source != STATIC)
+            && synonyms.get(index).is_none_or(|(source, ..)| *source != STATIC)
         {
-            synonyms.insert(place, (STATIC, name.clone(), value));
+            synonyms.insert(index, (STATIC, name.clone(), value));
         }
         match synonyms.first() {
             Some((_, own, value)) if own == name => config.value.clone_from(value),

@@ -170,9 +170,9 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
             }),
         };
         if let Ok(ForwardedRequest::DeleteTopic(name)) = &deletion
-            && let Some(place) = places.insert(name.clone(), deletions.len())
+            && let Some(index) = places.insert(name.clone(), deletions.len())
         {
-            deletions[place] = Err(invalid(
+            deletions[index] = Err(invalid(
                 "The provided topic name maps to an ID that was already supplied.",
             ));
             continue;

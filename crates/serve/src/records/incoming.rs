@@ -109,10 +109,10 @@ impl Unpacking {
         let count = header.records as usize;
         self.records = self.records.checked_sub(count).ok_or_else(BatchRefusal::too_large)?;
         let mut records = Vec::with_capacity(count.min(plain.len()));
-        for place in 0..count {
-            let record = RecordBytes::take(&mut plain).filter(|record| record.offset_delta == place as i64);
+        for index in 0..count {
+            let record = RecordBytes::take(&mut plain).filter(|record| record.offset_delta == index as i64);
             let record =
-                record.ok_or_else(|| BatchRefusal::invalid(&format!("Record {place} of the batch is damaged.")))?;
+                record.ok_or_else(|| BatchRefusal::invalid(&format!("Record {index} of the batch is damaged.")))?;
             let bare = ExternalRecord::new(record.key, record.value, record.timestamp_delta_ms);
             let headers = record.headers().filter(|(name, _)| !HEADERS_OF_ATTEMPT.contains(name));
             records.push(headers.fold(bare, |own, (name, value)| own.with_header(name, value)));

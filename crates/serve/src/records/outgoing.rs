@@ -67,10 +67,10 @@ fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) 
         batch.max_timestamp()
     });
     let mut records = Vec::new();
-    for (place, record) in batch.records().iter().enumerate().take(places) {
+    for (index, record) in batch.records().iter().enumerate().take(places) {
         let deltas = (
-            batch.offset_delta(place),
-            millis(batch.create_time_at(place)) - base_timestamp_ms,
+            batch.offset_delta(index),
+            millis(batch.create_time_at(index)) - base_timestamp_ms,
         );
         let key = record.key.map(|key| dictionary.key_text(key).as_bytes());
         let value = value_of(record, dictionary);

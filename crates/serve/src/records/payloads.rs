@@ -46,11 +46,11 @@ impl Payloads {
     }
 
     /// The record at a place of a batch, for the page. `None` if there is no such batch or place.
-    pub(crate) fn record(&mut self, id: PayloadId, place: u32) -> Option<StoredRecord> {
+    pub(crate) fn record(&mut self, id: PayloadId, index: u32) -> Option<StoredRecord> {
         let batch = self.load(id).ok()?;
         let (header, packed) = BatchHeader::read(&batch).ok()?;
         let plain = unpack(header.codec()?, packed, ServeLimits::UNPACKED_BYTES).ok()?;
-        let record = RecordBytes::all(&plain).nth(place as usize)?;
+        let record = RecordBytes::all(&plain).nth(index as usize)?;
         let header_of = |(name, value): (&[u8], Option<&[u8]>)| StoredHeader {
             name: Excerpt::new(name),
             value: value.map(Excerpt::new),

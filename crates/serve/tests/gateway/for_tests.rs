@@ -34,7 +34,7 @@ fn an_error_hits_its_partition_and_its_client_so_many_times() {
             .responses
             .remove(0)
             .partition_responses;
-        [0, 1].map(|place| (written[place].error_code, written[place].base_offset))
+        [0, 1].map(|index| (written[index].error_code, written[index].base_offset))
     });
     assert_eq!(results, [[(56, -1), (0, 0)], [(56, -1), (0, 1)], [(0, 0), (0, 2)]]);
     assert!(cluster.gateway.check(&Condition::FaultHit {}).is_err());

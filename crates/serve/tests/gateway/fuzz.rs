@@ -32,7 +32,7 @@ fn damage(frame: &mut Vec<u8>, random: &mut Random) {
         .position(|bytes| bytes == [0, 0, 0, 0, 2])
         .filter(|_| frame[1] == 0 && frame.len() > 90);
     for _ in 0..random.random_range(1..4) {
-        let place = random.random_range(0..frame.len());
+        let index = random.random_range(0..frame.len());
         let extremes: [&[u8]; 6] = [
             &[0; 8],
             &[0xff; 8],
@@ -42,10 +42,10 @@ fn damage(frame: &mut Vec<u8>, random: &mut Random) {
             &[1],
         ];
         match random.random_range(0..10) {
-            0 => frame.truncate(place + 1),
-            1 => frame.insert(place, random.random()),
-            2..6 => frame[place] = random.random(),
-            _ => frame[place..]
+            0 => frame.truncate(index + 1),
+            1 => frame.insert(index, random.random()),
+            2..6 => frame[index] = random.random(),
+            _ => frame[index..]
                 .iter_mut()
                 .zip(extremes[random.random_range(0..6)])
                 .for_each(|(byte, new)| *byte = *new),
@@ -148,8 +148,8 @@ fn no_damaged_authenticate_makes_it_panic() {
         let (socket, is_scram) = (cluster.connect(1), random.random_range(0..2));
         let mut frames = vec![sample(ApiKey::SaslHandshake, is_scram, &known)];
         frames.extend((is_scram..=2 * is_scram).map(|version| sample(ApiKey::SaslAuthenticate, version, &known)));
-        let place = random.random_range(0..frames.len());
-        damage(&mut frames[place], &mut random);
+        let index = random.random_range(0..frames.len());
+        damage(&mut frames[index], &mut random);
         for frame in frames.into_iter().chain([sample(ApiKey::Produce, 5, &known)]) {
             cluster.gateway.receive(socket, frame.into());
         }

@@ -51,8 +51,8 @@ pub(crate) fn acknowledge(member: &'static str, epoch: i32, topic: Uuid, types: 
 /// The crate lacks version 2. That has `added` after the member id `m` and some bytes of numbers.
 pub(crate) fn in_version(mut frame: Vec<u8>, version: i16, numbers: usize, added: &[u8]) -> Vec<u8> {
     if version == 2 {
-        let place = frame.windows(2).position(|bytes| bytes == b"\x02m").unwrap() + 2 + numbers;
-        frame.splice(place..place, added.iter().copied());
+        let index = frame.windows(2).position(|bytes| bytes == b"\x02m").unwrap() + 2 + numbers;
+        frame.splice(index..index, added.iter().copied());
         frame[3] = 2;
     }
     frame

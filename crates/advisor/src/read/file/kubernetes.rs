@@ -49,11 +49,11 @@ pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
         helm::read(&[values], reading);
         let pod = resource.at("spec.template.spec").or(resource.get("spec"));
         let (main, first) = (pod.get("containers"), pod.get("initContainers"));
-        for (place, tree) in main.items().iter().chain(first.items()).enumerate() {
+        for (index, tree) in main.items().iter().chain(first.items()).enumerate() {
             let container = container(tree, &config_maps);
             has_redpanda |= container.is_redpanda();
             container.read_topics(reading);
-            let is_init = place >= main.items().len();
+            let is_init = index >= main.items().len();
             if container.is_kafka() && !is_init && !resource.get("kind").is("Job") {
                 let mut server = container.server(reading);
                 server.set_replicas(&resource.at("spec.replicas"), reading);

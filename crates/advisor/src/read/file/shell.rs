@@ -133,9 +133,9 @@ impl<'s> Shell<'s> {
                 ["fi" | "esac", ..] => self.branches = self.branches.saturating_sub(1),
                 [name, ..] if self.functions.contains_key(name) => {
                     let arguments = shell_words::split(text).unwrap_or_default();
-                    for place in 1..10 {
-                        let value = arguments.get(place).cloned().unwrap_or_default();
-                        self.variables.insert(place.to_string(), value);
+                    for index in 1..10 {
+                        let value = arguments.get(index).cloned().unwrap_or_default();
+                        self.variables.insert(index.to_string(), value);
                     }
                     self.run(self.functions[name], depth + 1);
                 }

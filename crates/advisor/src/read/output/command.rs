@@ -40,7 +40,7 @@ impl Command {
         }
         let words: Vec<&str> = line.split_ascii_whitespace().collect();
         // A container can have the name of its tool, so the last one counts.
-        let (place, tool) = words.windows(2).enumerate().rev().find_map(|(place, pair)| {
+        let (index, tool) = words.windows(2).enumerate().rev().find_map(|(index, pair)| {
             let verbs = [
                 "describe",
                 "topic",
@@ -55,14 +55,14 @@ impl Command {
             let has_argument = pair[1].starts_with('-') && pair[1].len() > 1
                 || pair[1].starts_with("kafka.")
                 || verbs.contains(&pair[1]);
-            let is_value = place > 0 && matches!(words[place - 1], "--topic" | "--group" | "--entity-name" | "topic");
-            Some((place, tool_name(pair[0]).filter(|_| has_argument && !is_value)?))
+            let is_value = index > 0 && matches!(words[index - 1], "--topic" | "--group" | "--entity-name" | "topic");
+            Some((index, tool_name(pair[0]).filter(|_| has_argument && !is_value)?))
         })?;
         let mut command = Self {
             tool: tool.to_owned(),
             ..Self::default()
         };
-        command.add(&words[place + 1..].join(" "));
+        command.add(&words[index + 1..].join(" "));
         Some(command)
     }
 

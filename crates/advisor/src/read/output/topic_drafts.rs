@@ -122,7 +122,7 @@ fn is_consistent(partition: &Partition) -> bool {
     let replicas = &partition.replicas;
     let are_replicas = |nodes: &[NodeNumber]| {
         let mut places = nodes.iter().enumerate();
-        places.all(|(place, node)| replicas.contains(node) && !nodes[..place].contains(node))
+        places.all(|(index, node)| replicas.contains(node) && !nodes[..index].contains(node))
     };
     let isr = partition.isr.as_deref().unwrap_or_default();
     values::is_partition_index(partition.index)

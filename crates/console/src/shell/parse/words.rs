@@ -75,8 +75,8 @@ impl Parser<'_> {
                         self.add(&value)?;
                         continue;
                     }
-                    for (place, part) in value.split(char::is_whitespace).enumerate() {
-                        self.words.extend(self.word.take_if(|_| place > 0));
+                    for (index, part) in value.split(char::is_whitespace).enumerate() {
+                        self.words.extend(self.word.take_if(|_| index > 0));
                         if !part.is_empty() {
                             self.add(part)?;
                         }

@@ -32,8 +32,8 @@ pub(in crate::tools) struct Shown {
 }
 
 impl Shown {
-    pub(super) fn from_printed(call: &Call, part: &PrintedRecords, place: usize) -> Self {
-        Self::from_entry(call, Some(part.partition), &part.entry, place)
+    pub(super) fn from_printed(call: &Call, part: &PrintedRecords, index: usize) -> Self {
+        Self::from_entry(call, Some(part.partition), &part.entry, index)
     }
 
     /// The size of the value; -1 for null.
@@ -50,23 +50,23 @@ impl Shown {
         call: &Call,
         partition: Option<PartitionId>,
         entry: &LogEntry,
-        place: usize,
+        index: usize,
     ) -> Self {
         let (batch, dictionary) = (&entry.batch, call.world().dictionary());
         let mut shown = Self {
             partition: partition.map_or(0, |id| id.index),
-            offset: entry.offset_at(place),
+            offset: entry.offset_at(index),
             ..Self::default()
         };
         let Some(record) = batch
             .records()
-            .get(place)
+            .get(index)
             .filter(|_| batch.coordinator_records().is_empty())
         else {
             shown.timestamp = format!("CreateTime:{}", millis(batch.max_timestamp_us));
             shown.json = batch
                 .coordinator_records()
-                .get(place)
+                .get(index)
                 .and_then(|record| offset_json(call, record))
                 .unwrap_or_default();
             shown.value = Some("(binary)".to_owned());
@@ -80,7 +80,7 @@ impl Shown {
         } else {
             "CreateTime"
         };
-        shown.timestamp = format!("{kind}:{}", START_MS + batch.timestamp_at(place) / 1_000);
+        shown.timestamp = format!("{kind}:{}", START_MS + batch.timestamp_at(index) / 1_000);
         let typed = record
             .value
             .and_then(|value| dictionary.headers(value))
@@ -89,7 +89,7 @@ impl Shown {
         shown.headers.extend(
             batch
                 .headers()
-                .get(place)
+                .get(index)
                 .into_iter()
                 .flat_map(|headers| retry_headers(call, headers)),
         );

@@ -59,12 +59,12 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
             ),
         };
         let mut columns: Vec<&str> = columns.split('|').collect();
-        while let Some(place) = columns
+        while let Some(index) = columns
             .iter()
             .position(|column| !is_verbose && column.contains("EPOCH"))
         {
-            columns.remove(place);
-            rows.iter_mut().for_each(|row| _ = row.remove(place));
+            columns.remove(index);
+            rows.iter_mut().for_each(|row| _ = row.remove(index));
         }
         if !rows.is_empty() {
             call.print(&format!("\n{}", spaced(&columns.join("|"), &rows)));

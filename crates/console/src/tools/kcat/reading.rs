@@ -157,14 +157,14 @@ impl KcatReader {
         (text, shown.is_made_up)
     }
 
-    /// Prints the new records of the partition at that place. Returns whether it is read to its end.
-    fn read(&mut self, call: &Call, place: usize) -> Outcome<bool> {
-        let (partition, mut printed) = (self.positions[place].partition.clone(), 0);
+    /// Prints the new records of the partition at that index. Returns whether it is read to its end.
+    fn read(&mut self, call: &Call, index: usize) -> Outcome<bool> {
+        let (partition, mut printed) = (self.positions[index].partition.clone(), 0);
         let Ok(leader) = call.leader(&partition) else {
             return Ok(false);
         };
         let (log, end) = (leader.log(), leader.readable_end(IsolationLevel::ReadCommitted));
-        let from = self.positions[place].next.max(log.start());
+        let from = self.positions[index].next.max(log.start());
         for entry in log.entries_between(from, end).filter(|_| from < end) {
             if printed >= RECORDS_PER_POLL {
                 return Ok(false);
@@ -186,9 +186,9 @@ impl KcatReader {
                 }
             }
             printed += records;
-            (self.positions[place].next, self.positions[place].is_at_end) = (entry.end_offset(), false);
+            (self.positions[index].next, self.positions[index].is_at_end) = (entry.end_offset(), false);
         }
-        self.positions[place].next = self.positions[place].next.max(end);
+        self.positions[index].next = self.positions[index].next.max(end);
         Ok(true)
     }
 }

@@ -40,9 +40,9 @@ impl Measuring {
         }
         self.windows = report.windows.len();
         self.exceptions.resize(report.failed.len(), 0);
-        for (place, (error, count)) in report.failed.iter().enumerate() {
-            let printed = std::mem::replace(&mut self.exceptions[place], MAX_EXCEPTIONS.min(*count));
-            (printed..self.exceptions[place]).for_each(|_| call.err(&self.exception(*error).to_string()));
+        for (index, (error, count)) in report.failed.iter().enumerate() {
+            let printed = std::mem::replace(&mut self.exceptions[index], MAX_EXCEPTIONS.min(*count));
+            (printed..self.exceptions[index]).for_each(|_| call.err(&self.exception(*error).to_string()));
         }
     }
 

@@ -118,10 +118,10 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
             .split(':')
             .map(|id| id.trim().parse().map_err(|_| not_a_number(id.trim())));
         let ids = ids.collect::<Result<Vec<i64>, _>>()?;
-        if let Some(place) = (1..ids.len()).find(|place| ids[..*place].contains(&ids[*place])) {
+        if let Some(index) = (1..ids.len()).find(|index| ids[..*index].contains(&ids[*index])) {
             return Err(Thrown::failed(&format!(
                 "Partition replica lists may not contain duplicate entries: {}",
-                ids[place]
+                ids[index]
             ))
             .into());
         }

@@ -113,11 +113,11 @@ impl ConsumerApp {
             self.consumer.store_position(run.slot);
             hand.results
                 .records
-                .extend((run.from as usize..run.to as usize).map(|place| PolledRecord {
+                .extend((run.from as usize..run.to as usize).map(|index| PolledRecord {
                     partition: run.partition,
-                    offset: run.entry.offset_at(place),
-                    record: run.entry.batch.records()[place],
-                    timestamp: run.entry.batch.timestamp_at(place),
+                    offset: run.entry.offset_at(index),
+                    record: run.entry.batch.records()[index],
+                    timestamp: run.entry.batch.timestamp_at(index),
                     polled_us: ctx.now(),
                 }));
         }

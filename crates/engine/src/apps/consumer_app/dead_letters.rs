@@ -97,13 +97,13 @@ impl ConsumerApp {
         let wanted = |letter: &HeldDeadLetter| {
             !letter.is_leaving && only.is_none_or(|at| at == (letter.partition.index, letter.offset))
         };
-        for place in 0..self.state.letters.letters.len() {
-            let letter = self.state.letters.letters[place];
+        for index in 0..self.state.letters.letters.len() {
+            let letter = self.state.letters.letters[index];
             // Letters of a lost partition belong to its new owner.
             let Some(slot) = self.consumer.slot(letter.partition).filter(|_| wanted(&letter)) else {
                 continue;
             };
-            self.state.letters.letters[place].is_leaving = true;
+            self.state.letters.letters[index].is_leaving = true;
             let hand = InHand {
                 slot,
                 partition: letter.partition,
@@ -133,8 +133,8 @@ impl ConsumerApp {
 
     /// Keeps a dead letter that its topic has refused.
     pub(super) fn redrive_failed(&mut self, partition: PartitionId, offset: Offset) {
-        if let Some(place) = self.state.letters.place(partition, offset) {
-            self.state.letters.letters[place].is_leaving = false;
+        if let Some(index) = self.state.letters.place(partition, offset) {
+            self.state.letters.letters[index].is_leaving = false;
         }
     }
 

@@ -250,8 +250,8 @@ impl ConsumerApp {
         let counts = ctx.counts_partials();
         let records = &batch.records()[run.from as usize..run.to as usize];
         let headers = batch.headers();
-        for (place, record) in (run.from as usize..).zip(records) {
-            let latency_us = match headers.get(place) {
+        for (index, record) in (run.from as usize..).zip(records) {
+            let latency_us = match headers.get(index) {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
                 None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
             };

@@ -57,16 +57,16 @@ impl ConsumerApp {
         ctx: &mut AppCtx,
     ) {
         let input = self.consumer.topic_index(from.topic);
-        for place in 0..self.config.outputs.len() {
-            let route = self.config.outputs[place].route((input, usual), &record, ctx.dictionary());
-            self.send_to(place, route, record, timestamp, ctx);
+        for index in 0..self.config.outputs.len() {
+            let route = self.config.outputs[index].route((input, usual), &record, ctx.dictionary());
+            self.send_to(index, route, record, timestamp, ctx);
         }
     }
 
-    /// Sends a record to the topic at that place among those that the application writes.
+    /// Sends a record to the topic at that index among those that the application writes.
     pub(super) fn send_to(
         &mut self,
-        place: usize,
+        index: usize,
         (partition, source): (Partitioning, Option<Arc<str>>),
         record: Record,
         timestamp: Option<Timestamp>,
@@ -74,7 +74,7 @@ impl ConsumerApp {
     ) {
         let result = RelayedRecord {
             ticket: self.next_ticket(),
-            to: Destination::Output(place as u8),
+            to: Destination::Output(index as u8),
             partition,
             record,
             headers: None,

@@ -19,11 +19,11 @@ impl ConsumerApp {
     #[cold]
     pub(super) fn operate(&mut self, partition: PartitionId, run: &RecordRange, ctx: &mut AppCtx) {
         let batch = &run.entry.batch;
-        for place in run.from as usize..run.to as usize {
-            let (record, timestamp) = (batch.records()[place], batch.timestamp_at(place));
+        for index in run.from as usize..run.to as usize {
+            let (record, timestamp) = (batch.records()[index], batch.timestamp_at(index));
             let (subject, sequence) = (record.subject, record.sequence);
             if let Some(migration) = &mut ctx.downstream.migration {
-                migration.process(MigrationSide::Kafka, (subject, sequence), batch.sent_us(place));
+                migration.process(MigrationSide::Kafka, (subject, sequence), batch.sent_us(index));
             }
             match self.config.application.stream.operation {
                 Operation::None => {}
@@ -112,8 +112,8 @@ impl ConsumerApp {
         if counts > 0 {
             ctx.record_as_cause(Fact::CacheFlushed { counts: counts as u32 });
         }
-        for place in 0..self.state.stores.len() {
-            self.flush_cache(self.state.stores[place].partition.index, ctx);
+        for index in 0..self.state.stores.len() {
+            self.flush_cache(self.state.stores[index].partition.index, ctx);
         }
     }
 

@@ -221,8 +221,8 @@ impl ConsumerApp {
     pub(super) fn run_workers(&mut self, ctx: &mut AppCtx) {
         let (now, is_stalled) = (ctx.now(), self.is_stalled());
         let is_due = |task: &Task| !is_stalled && matches!(task.state, TaskState::Working(until) if until <= now);
-        while let Some(place) = self.state.workers.tasks.iter().position(is_due) {
-            self.end_attempt(place, ctx);
+        while let Some(index) = self.state.workers.tasks.iter().position(is_due) {
+            self.end_attempt(index, ctx);
         }
         self.store_finished_prefix();
         let (count, until) = (self.config.application.workers, now + self.processing_us());
@@ -237,8 +237,8 @@ impl ConsumerApp {
         }
     }
 
-    fn end_attempt(&mut self, place: usize, ctx: &mut AppCtx) {
-        let task = &mut self.state.workers.tasks[place];
+    fn end_attempt(&mut self, index: usize, ctx: &mut AppCtx) {
+        let task = &mut self.state.workers.tasks[index];
         task.state = TaskState::Finished;
         let (run, attempt) = (task.run.clone(), task.failed_attempts + 1);
         let Some(hand) = InHand::first_of(&run) else { return };
@@ -250,7 +250,7 @@ impl ConsumerApp {
             }
             AttemptOutcome::Failed(why) => {
                 let state = self.after_failure(&hand, attempt, why, ctx);
-                let task = &mut self.state.workers.tasks[place];
+                let task = &mut self.state.workers.tasks[index];
                 (task.state, task.failed_attempts) = (state, attempt);
             }
             AttemptOutcome::Crash => self.die_of(&hand, ctx),
@@ -286,24 +286,24 @@ impl ConsumerApp {
     /// unfinished record become one task, so a record that never ends does not fill the memory.
     fn store_finished_prefix(&mut self) {
         let tasks = &mut self.state.workers.tasks;
-        // The place of the last task that is kept, for each partition.
+        // The index of the last task that is kept, for each partition.
         let mut last: ShortMap<PartitionId, Option<usize>> = ShortMap::default();
         let mut kept = 0;
-        for place in 0..tasks.len() {
-            let (is_finished, follows) = (tasks[place].state == TaskState::Finished, tasks[place].run.follows);
-            let last = last.or_default(tasks[place].run.partition);
+        for index in 0..tasks.len() {
+            let (is_finished, follows) = (tasks[index].state == TaskState::Finished, tasks[index].run.follows);
+            let last = last.or_default(tasks[index].run.partition);
             match *last {
-                None if is_finished => self.consumer.store_next(&tasks[place].run),
+                None if is_finished => self.consumer.store_next(&tasks[index].run),
                 Some(before)
                     if is_finished
                         && tasks[before].state == TaskState::Finished
                         && tasks[before].offset() + 1 == follows =>
                 {
-                    tasks[place].run.follows = tasks[before].run.follows;
-                    tasks.swap(before, place);
+                    tasks[index].run.follows = tasks[before].run.follows;
+                    tasks.swap(before, index);
                 }
                 _ => {
-                    tasks.swap(kept, place);
+                    tasks.swap(kept, index);
                     *last = Some(kept);
                     kept += 1;
                 }

@@ -228,8 +228,8 @@ impl PerfTest {
 
     fn count_stored(&mut self, batch: &Batch, now: Micros) {
         self.answered += batch.len();
-        for (place, record) in batch.records().iter().enumerate() {
-            let called_us = self.blocked.remove(&record.sequence).unwrap_or(batch.sent_us(place));
+        for (index, record) in batch.records().iter().enumerate() {
+            let called_us = self.blocked.remove(&record.sequence).unwrap_or(batch.sent_us(index));
             // The tool subtracts two readings of a clock in milliseconds.
             let latency_ms = now / 1_000 - called_us / 1_000;
             self.report.total.add(latency_ms, record.value_bytes);

@@ -48,8 +48,8 @@ impl Registry {
                     .as_mut()
                     .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
                 for read in read.unwrap_or_default() {
-                    let place = self.keys.iter().position(|key| *key == read.record.subject);
-                    place.into_iter().for_each(|place| self.add(Schema::ALL[place]));
+                    let index = self.keys.iter().position(|key| *key == read.record.subject);
+                    index.into_iter().for_each(|index| self.add(Schema::ALL[index]));
                 }
             }
             Input::Message {

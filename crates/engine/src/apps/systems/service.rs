@@ -180,7 +180,7 @@ impl Service {
     fn publish(&mut self, item: WorkItem, ctx: &mut Ctx) {
         let memory = &mut self.memory;
         let value = memory.schema_id.map(|id| usize::from(id) - 1);
-        let value = value.and_then(|place| self.schema_values.get(place).copied());
+        let value = value.and_then(|index| self.schema_values.get(index).copied());
         if value.is_none() && !self.schema_values.is_empty() {
             if memory.unserialized.is_empty() {
                 ctx.work(NodeId::System(System::Registry), WorkMessage::Register(self.schema));

@@ -84,8 +84,8 @@ impl<T> Writer<T> {
             self.producer.on(input, ctx);
             return None;
         };
-        let place = self.pending.iter().position(|(known, _)| *known == ticket)?;
-        Some((self.pending.remove(place).1, stored))
+        let index = self.pending.iter().position(|(known, _)| *known == ticket)?;
+        Some((self.pending.remove(index).1, stored))
     }
 
     /// The records without a result, the oldest first.

@@ -141,11 +141,11 @@ impl Keying {
             if !rule.is_about(&name) {
                 continue;
             }
-            let place = subject.index();
-            if place >= first.len() {
-                first.resize(place + 1, 0);
+            let index = subject.index();
+            if index >= first.len() {
+                first.resize(index + 1, 0);
             }
-            first[place] = u32::try_from(keys.len() + 1).map_err(|_| needed)?;
+            first[index] = u32::try_from(keys.len() + 1).map_err(|_| needed)?;
             for number in 0..each {
                 text.clear();
                 rule.write_key(&name, number, &mut text);

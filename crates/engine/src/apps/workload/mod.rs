@@ -79,11 +79,11 @@ config! {
 }
 
 impl Workload {
-    /// The rule of the producer at that place among those of the topic, from 0. `None` if the application sets no
+    /// The rule of the producer at that index among those of the topic, from 0. `None` if the application sets no
     /// timestamp, so that each record has the time of its `send()`.
     #[must_use]
-    pub(crate) fn timestamp_rule(&self, place: usize) -> Option<TimestampRule> {
-        let clock = self.clocks.iter().cycle().nth(place).copied().unwrap_or_default();
+    pub(crate) fn timestamp_rule(&self, index: usize) -> Option<TimestampRule> {
+        let clock = self.clocks.iter().cycle().nth(index).copied().unwrap_or_default();
         let has_listed = || self.listed.iter().any(|event| event.timestamp_ms.is_some());
         (clock != ProducerClock::Right || self.late_percent > 0 || has_listed()).then_some(TimestampRule {
             clock,

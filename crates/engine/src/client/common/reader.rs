@@ -256,10 +256,10 @@ impl Reader {
         let is_it = |(broker, correlation, _): &(BrokerId, u32, Micros)| {
             (*broker, *correlation) == (from, response.correlation)
         };
-        let Some(place) = self.asked.iter().position(is_it) else {
+        let Some(index) = self.asked.iter().position(is_it) else {
             return records;
         };
-        self.asked.remove(place);
+        self.asked.remove(index);
         match response.body {
             ResponseBody::SaslAuthenticate(_) => self.back_off(now),
             ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
@@ -325,11 +325,11 @@ impl Reader {
             if !fetched.aborted.iter().any(|aborted| aborted.contains(entry)) {
                 let all = entry.records().enumerate();
                 let new = all.filter(|(_, (offset, _))| wanted.contains(offset));
-                records.extend(new.map(|(place, (offset, record))| ReadRecord {
+                records.extend(new.map(|(index, (offset, record))| ReadRecord {
                     partition: fetched.partition,
                     offset,
                     record: *record,
-                    timestamp: entry.batch.timestamp_at(place),
+                    timestamp: entry.batch.timestamp_at(index),
                 }));
             }
         }

@@ -195,8 +195,8 @@ impl Fetcher {
         events: &mut VecDeque<ConsumerEvent>,
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
-        let place = self.completed.iter().position(|fetch| fetch.slot == slot)?;
-        let own = self.completed.remove(place).into_iter().collect();
+        let index = self.completed.iter().position(|fetch| fetch.slot == slot)?;
+        let own = self.completed.remove(index).into_iter().collect();
         let others = std::mem::replace(&mut self.completed, own);
         let collected = self.collect(max_records, into, events, ctx);
         self.completed.extend(others);

@@ -297,13 +297,13 @@ impl Accumulator {
         self.queue_to_fill(partition).push_front(batch);
     }
 
-    /// Puts a batch back at its place by sequence number (`RecordAccumulator.insertInSequenceOrder`). The order of
+    /// Puts a batch back at its index by sequence number (`RecordAccumulator.insertInSequenceOrder`). The order of
     /// ordinals is the same.
     pub(super) fn insert_in_order(&mut self, partition: u32, batch: QueuedBatch) {
         self.records += u64::from(batch.records());
         let queue = self.queue_to_fill(partition);
-        let place = queue.iter().position(|other| other.ordinal > batch.ordinal);
-        queue.insert(place.unwrap_or(queue.len()), batch);
+        let index = queue.iter().position(|other| other.ordinal > batch.ordinal);
+        queue.insert(index.unwrap_or(queue.len()), batch);
     }
 
     /// Releases the memory of a batch that is finished.

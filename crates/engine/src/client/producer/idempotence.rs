@@ -152,7 +152,7 @@ impl Idempotence {
         let identity = self.identity?;
         let numbers = self.numbers(partition);
         let base = match numbers.place_of(ordinal) {
-            Some(place) => numbers.open[place].base,
+            Some(index) => numbers.open[index].base,
             None => {
                 // `TransactionManager.maybeUpdateProducerIdAndEpoch`
                 if numbers.identity != Some(identity) && numbers.open.is_empty() {

@@ -203,13 +203,13 @@ impl ProducerMetadata {
             };
             // The topic's own partitions come first, in order. Partitions that were added after the further topics
             // became known come later.
-            let place = usize::from(id.index);
-            let place = if self.ids.get(place) == Some(&id) {
-                Some(place)
+            let index = usize::from(id.index);
+            let index = if self.ids.get(index) == Some(&id) {
+                Some(index)
             } else {
                 self.ids.iter().position(|known| *known == id)
             };
-            match place.map(|place| &mut self.partitions[place]) {
+            match index.map(|index| &mut self.partitions[index]) {
                 Some(known) => {
                     if told.epoch > known.epoch {
                         self.same_again = 0;

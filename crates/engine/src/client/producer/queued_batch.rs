@@ -143,11 +143,11 @@ impl QueuedBatch {
         let sequence = self.sequence();
         let batch = self.build(producer, sequence);
         let mut parts: Vec<QueuedBatch> = Vec::new();
-        for (place, (ordinal, record)) in (self.ordinal..).zip(batch.records()).enumerate() {
-            let timestamp = batch.has_own_timestamps().then(|| batch.timestamp_at(place));
-            let more = (batch.headers().get(place).copied(), timestamp);
+        for (index, (ordinal, record)) in (self.ordinal..).zip(batch.records()).enumerate() {
+            let timestamp = batch.has_own_timestamps().then(|| batch.timestamp_at(index));
+            let more = (batch.headers().get(index).copied(), timestamp);
             let add = |builder: &mut BatchBuilder, sent_us| builder.try_add_with(*record, more, sent_us, dictionary);
-            let sent_us = batch.sent_us(place);
+            let sent_us = batch.sent_us(index);
             let added = parts.last_mut().is_some_and(|part| match &mut part.state {
                 BatchState::Open(builder) => add(builder, sent_us),
                 BatchState::Closed(_) | BatchState::Built(_) => false,

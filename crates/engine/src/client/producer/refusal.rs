@@ -85,7 +85,7 @@ impl Producer {
         let names = std::iter::once(&self.config.topic).chain(self.metadata.other_topics());
         let hidden = names
             .enumerate()
-            .filter_map(|(place, name)| Some((place, image.hidden(name)?)));
+            .filter_map(|(index, name)| Some((index, image.hidden(name)?)));
         (self.refusals.hidden, self.refusals.is_signed_out) = (hidden.collect(), false);
         if !self.refusals.hidden.is_empty() {
             self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);

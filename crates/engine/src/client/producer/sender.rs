@@ -63,8 +63,8 @@ impl Sender {
 
     /// Removes and returns the batches of a request. Empty for other requests than Produce.
     pub(super) fn take_batches(&mut self, correlation: u32) -> Vec<(u32, QueuedBatch)> {
-        let place = self.requests.iter().position(|sent| sent.correlation == correlation);
-        place.map_or_else(Vec::new, |place| self.requests.remove(place).batches)
+        let index = self.requests.iter().position(|sent| sent.correlation == correlation);
+        index.map_or_else(Vec::new, |index| self.requests.remove(index).batches)
     }
 
     pub(super) fn drain_index(&mut self, broker: BrokerId) -> &mut usize {

@@ -93,9 +93,9 @@ impl Log {
         &self.segments
     }
 
-    /// The offset after the segment at that place.
-    pub fn segment_end(&self, place: usize) -> Offset {
-        self.segments.get(place + 1).map_or(self.end, |next| next.base)
+    /// The offset after the segment at that index.
+    pub fn segment_end(&self, index: usize) -> Offset {
+        self.segments.get(index + 1).map_or(self.end, |next| next.base)
     }
 
     /// The place of the segment that an offset belongs to.
@@ -104,14 +104,14 @@ impl Log {
         self.segments.partition_point(|segment| segment.base <= offset).max(1) - 1
     }
 
-    /// The indexes of the segment at that place.
-    pub fn indexes(&self, place: usize) -> Indexes {
-        self.reread_segment(place).1
+    /// The indexes of the segment at that index.
+    pub fn indexes(&self, index: usize) -> Indexes {
+        self.reread_segment(index).1
     }
 
-    fn reread_segment(&self, place: usize) -> (Segment, Indexes) {
-        let (base, is_closed) = (self.segments[place].base, place + 1 < self.segments.len());
-        let mut entries = self.entries_between(base, self.segment_end(place));
+    fn reread_segment(&self, index: usize) -> (Segment, Indexes) {
+        let (base, is_closed) = (self.segments[index].base, index + 1 < self.segments.len());
+        let mut entries = self.entries_between(base, self.segment_end(index));
         Segment::from_entries(base, &mut entries, is_closed, &self.config)
     }
 

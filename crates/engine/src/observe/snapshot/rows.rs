@@ -149,11 +149,11 @@ impl Focus<'_> {
         }
     }
 
-    pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, place: usize) -> RecordView {
-        let record = &entry.batch.records()[place];
-        let ordinal = entry.batch.ordinal.wrapping_add(entry.batch.offset_delta(place));
+    pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, index: usize) -> RecordView {
+        let record = &entry.batch.records()[index];
+        let ordinal = entry.batch.ordinal.wrapping_add(entry.batch.offset_delta(index));
         RecordView {
-            offset: entry.offset_at(place),
+            offset: entry.offset_at(index),
             key: record.key,
             subject: record.subject,
             sequence: record.sequence,
@@ -162,7 +162,7 @@ impl Focus<'_> {
                 NodeId::External(_) => self.is_acknowledged_externally(id, entry),
                 producer => self.is_acknowledged(id, producer, ordinal),
             },
-            sent_us: entry.batch.sent_us(place),
+            sent_us: entry.batch.sent_us(index),
         }
     }
 }

@@ -50,15 +50,15 @@ impl Broker {
         let peers = &mut self.peers;
         peers.client.take(correlation);
         let correlation = Some(correlation);
-        if let Some(place) = peers.verifying.iter().position(|open| open.correlation == correlation) {
-            let verifying = peers.verifying.remove(place);
+        if let Some(index) = peers.verifying.iter().position(|open| open.correlation == correlation) {
+            let verifying = peers.verifying.remove(index);
             self.on_verified(
                 verifying,
                 body.map_or(ErrorCode::NetworkException, |body| body.error()),
                 ctx,
             );
-        } else if let Some(place) = peers.markers.iter().position(|open| open.correlation == correlation) {
-            let sent = peers.markers.remove(place);
+        } else if let Some(index) = peers.markers.iter().position(|open| open.correlation == correlation) {
+            let sent = peers.markers.remove(index);
             match body {
                 Some(ResponseBody::WriteTxnMarkers(results)) => self.on_markers_written(sent, &results, ctx),
                 _ => self.on_markers_written(sent, &[], ctx),

@@ -17,9 +17,9 @@ impl Broker {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
         let (mut waits, mut record_errors) = (Vec::with_capacity(request.batches.len()), Vec::new());
-        for (place, (partition, batch)) in request.batches.into_iter().enumerate() {
+        for (index, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
-            let verified = match (guards.get(place), batch.sequence) {
+            let verified = match (guards.get(index), batch.sequence) {
                 (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
                     self.check_verified(partition, sequence, *guard)
                 }

@@ -57,9 +57,9 @@ impl Shard for GroupShard {
         if id.is_empty() && !may_be_empty {
             return turn.reply(reply_to, self.refusal(&body, ErrorCode::InvalidGroupId));
         }
-        let place = self.all.iter().position(|group| group.id == *id);
+        let index = self.all.iter().position(|group| group.id == *id);
         let may_create = creates && self.all.len() < MAX_GROUPS;
-        let Some(place) = place.or_else(|| may_create.then(|| self.create(id, partition))) else {
+        let Some(index) = index.or_else(|| may_create.then(|| self.create(id, partition))) else {
             let error = match body {
                 _ if creates => ErrorCode::CoordinatorNotAvailable,
                 RequestBody::OffsetFetch(_) => ErrorCode::None,
@@ -72,7 +72,7 @@ impl Shard for GroupShard {
             };
             return turn.reply(reply_to, self.refusal(&body, error));
         };
-        let group = &mut self.all[place];
+        let group = &mut self.all[index];
         match body {
             RequestBody::JoinGroup(request) => group.join_classic(reply_to, *request, turn),
             RequestBody::SyncGroup(request) => group.sync(reply_to, request, turn),
@@ -89,10 +89,10 @@ impl Shard for GroupShard {
                 let description = Box::new(group.describe());
                 group.reply_when_committed(reply_to, ResponseBody::DescribeGroups(Ok(description)), turn);
             }
-            RequestBody::DeleteGroups(_) => self.delete(place, reply_to, turn),
+            RequestBody::DeleteGroups(_) => self.delete(index, reply_to, turn),
             RequestBody::ConsumerGroupHeartbeat(request) => {
                 self.learn_topics(turn.image);
-                self.all[place].consumer_heartbeat(reply_to, &request, &self.topics, turn);
+                self.all[index].consumer_heartbeat(reply_to, &request, &self.topics, turn);
             }
             _ => {}
         }
@@ -130,8 +130,8 @@ impl Shard for GroupShard {
         let cause = turn.ctx.cause();
         turn.ctx.record_as_cause(Fact::CoordinatorLoaded { partition, groups });
         for (id, found) in found {
-            let place = self.create(id, partition);
-            self.all[place].restore(found, turn);
+            let index = self.create(id, partition);
+            self.all[index].restore(found, turn);
         }
         turn.ctx.set_cause(cause);
     }
@@ -230,11 +230,11 @@ impl GroupShard {
 
     /// Deletes an empty group by writing tombstones for its offsets and itself (`GroupCoordinatorShard.deleteGroups`).
     /// The group is gone as soon as they are appended; a later join creates a new group with the same id.
-    fn delete(&mut self, place: usize, reply_to: ReplyTo, turn: &mut Turn) {
-        if self.all[place].state() != GroupStateName::Empty {
+    fn delete(&mut self, index: usize, reply_to: ReplyTo, turn: &mut Turn) {
+        if self.all[index].state() != GroupStateName::Empty {
             return turn.reply(reply_to, ResponseBody::DeleteGroups(ErrorCode::NonEmptyGroup));
         }
-        let mut group = self.all.remove(place);
+        let mut group = self.all.remove(index);
         let writes = self.late.iter().chain(turn.writes(group.partition));
         let pending = writes.filter(|write| write.writer == group.number).flat_map(offsets_of);
         let pending = pending.filter(|(partition, _)| group.committed(*partition).is_none());

@@ -120,8 +120,8 @@ impl ShareShard {
             .map_or(&self.defaults, |own| own)
             .clone();
         let until = now + config.session_timeout_us;
-        let place = self.place(partition, id, if ready.is_empty() { 0 } else { until })?;
-        let (_, group) = &mut self.groups[place];
+        let index = self.place(partition, id, if ready.is_empty() { 0 } else { until })?;
+        let (_, group) = &mut self.groups[index];
         let has_changed = if request.epoch < 0 {
             group.leave(request.member, now)?
         } else {

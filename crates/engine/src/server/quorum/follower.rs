@@ -104,10 +104,10 @@ impl Quorum {
 
     /// The backoff of `RaftUtil.binaryExponentialElectionBackoff`: 0 for the first successor,
     /// `controller.quorum.election.backoff.max.ms` for the last, and half as much for each place before.
-    fn successor_backoff(&self, place: u8) -> Micros {
+    fn successor_backoff(&self, index: u8) -> Micros {
         let most = self.config.election_backoff_max_us;
         let successors = u32::from(self.voters.saturating_sub(1));
-        match u32::from(place).checked_sub(1) {
+        match u32::from(index).checked_sub(1) {
             None => 0,
             Some(step) => ((most >> successors.min(63)) << step.min(63)).clamp(1, most.max(1)),
         }

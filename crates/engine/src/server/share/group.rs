@@ -94,13 +94,13 @@ impl ShareGroup {
     ) -> Result<bool, ErrorCode> {
         let (before, member) = (self.epoch, request.member);
         let session_until_us = now + config.session_timeout_us;
-        let place = self.members.iter().position(|known| known.member == member);
-        let is_adopted = place.is_none() && request.epoch > 0;
+        let index = self.members.iter().position(|known| known.member == member);
+        let is_adopted = index.is_none() && request.epoch > 0;
         let needs_no_delay = self.members.is_empty() || is_adopted;
-        match (place, &request.topics) {
+        match (index, &request.topics) {
             (Some(_), _) if request.epoch > self.assignment_epoch() => return Err(ErrorCode::FencedMemberEpoch),
-            (Some(place), topics) => {
-                let known = &mut self.members[place];
+            (Some(index), topics) => {
+                let known = &mut self.members[index];
                 known.session_until_us = session_until_us;
                 if let Some(topics) = topics.as_ref().filter(|topics| **topics != known.topics) {
                     known.topics = topics.clone();
@@ -180,8 +180,8 @@ impl ShareGroup {
             let subscribes = |member: &&ShareGroupMember| member.topics.contains(topic);
             let count = self.members.iter().filter(subscribes).count();
             let own = self.members.iter().zip(&mut assignments);
-            for (place, (_, assigned)) in own.filter(|(member, _)| subscribes(member)).enumerate() {
-                assigned.extend(simple_assignment(partitions, count, place));
+            for (index, (_, assigned)) in own.filter(|(member, _)| subscribes(member)).enumerate() {
+                assigned.extend(simple_assignment(partitions, count, index));
             }
         }
         for (member, assigned) in self.members.iter_mut().zip(assignments) {
@@ -190,12 +190,12 @@ impl ShareGroup {
     }
 }
 
-/// The partitions of member `place` of `members`. Partitions are dealt round robin; if there are fewer than members,
+/// The partitions of member `index` of `members`. Partitions are dealt round robin; if there are fewer than members,
 /// they are dealt again, so that every member gets one. Kafka's assignor also keeps previous assignments. That is not
 /// needed here, because a partition need not be revoked before another member reads it.
-pub(crate) fn simple_assignment(partitions: &[PartitionId], members: usize, place: usize) -> Vec<PartitionId> {
+pub(crate) fn simple_assignment(partitions: &[PartitionId], members: usize, index: usize) -> Vec<PartitionId> {
     let deals = partitions.len().max(members);
-    let mine = (0..deals).filter(|deal| members > 0 && deal % members == place);
+    let mine = (0..deals).filter(|deal| members > 0 && deal % members == index);
     mine.filter_map(|deal| partitions.get(deal % partitions.len().max(1)).copied())
         .collect()
 }

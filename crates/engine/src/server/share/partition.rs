@@ -476,7 +476,7 @@ impl SharePartition {
     }
 
     fn record_mut(&mut self, offset: Offset) -> &mut SharedRecord {
-        let place = (offset - self.start) as usize;
-        &mut self.records[place]
+        let index = (offset - self.start) as usize;
+        &mut self.records[index]
     }
 }

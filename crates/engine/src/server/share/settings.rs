@@ -167,7 +167,7 @@ impl KafkaSetting {
         let (name, default) = (self.name, self.default);
         let is_valid = if parts.contains(&"...") {
             let number = |text: &str| text.parse::<i64>().ok();
-            let bound = |place: usize| parts.get(place).and_then(|text| number(text));
+            let bound = |index: usize| parts.get(index).and_then(|text| number(text));
             number(value)
                 .is_some_and(|n| bound(0).is_none_or(|least| n >= least) && bound(2).is_none_or(|most| n <= most))
         } else {

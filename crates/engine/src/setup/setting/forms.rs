@@ -91,7 +91,7 @@ pub(super) fn list(parts: &mut dyn Iterator<Item = String>) -> String {
 /// Returns whether all items are different.
 pub(super) fn are_distinct<T: PartialEq>(list: &[T]) -> bool {
     let mut items = list.iter().enumerate();
-    items.all(|(place, item)| !list[..place].contains(item))
+    items.all(|(index, item)| !list[..index].contains(item))
 }
 
 /// Checks that a key is a single line and not too long. The error message continues a sentence that begins with the

@@ -254,8 +254,8 @@ macro_rules! choices {
     ($($type:ty: $($value:expr),+;)+) => {$(
         impl Field for $type {
             fn get(&self) -> SettingValue {
-                let place = [$($value),+].iter().position(|value| value == self);
-                SettingValue::Number(place.unwrap_or(0) as u64)
+                let index = [$($value),+].iter().position(|value| value == self);
+                SettingValue::Number(index.unwrap_or(0) as u64)
             }
 
             fn set(&mut self, value: &SettingValue) {

@@ -34,7 +34,7 @@ impl Written for ReplicaAssignment {
         let ids = |own: &str| {
             let ids: Vec<u32> = own.split(':').map(|id| id.trim().parse().ok()).collect::<Option<_>>()?;
             (1..ids.len())
-                .all(|place| !ids[..place].contains(&ids[place]))
+                .all(|index| !ids[..index].contains(&ids[index]))
                 .then_some(ids)
         };
         let all: Option<Vec<Vec<u32>>> = lines(text).map(ids).collect();

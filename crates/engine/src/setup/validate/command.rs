@@ -115,7 +115,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             ));
         }
         Command::Reassign { replicas, .. } | Command::ReassignTopic(replicas) | Command::ReassignAll(replicas) => {
-            if (1..replicas.len()).any(|place| replicas[..place].contains(&replicas[place])) {
+            if (1..replicas.len()).any(|index| replicas[..index].contains(&replicas[index])) {
                 return wrong("reassign names a broker twice".to_owned());
             }
             if replicas.is_empty() {

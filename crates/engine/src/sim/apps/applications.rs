@@ -117,9 +117,9 @@ impl World {
     /// Replaces the relay of a consumer that died. The new relay has no state, and is a different producer to the
     /// brokers.
     pub(crate) fn forget_relay(&mut self, number: u8) {
-        let place = usize::from(number).saturating_sub(1);
+        let index = usize::from(number).saturating_sub(1);
         let next = self.relay_of(number);
-        if let (Some(Some((relay, _))), Some((next, _))) = (self.nodes.relays.get_mut(place), next) {
+        if let (Some(Some((relay, _))), Some((next, _))) = (self.nodes.relays.get_mut(index), next) {
             *relay = next;
         }
     }

@@ -93,9 +93,9 @@ impl World {
             };
             let (value, name) = (self.metric(metric), metric.name());
             match self.alerts.iter().position(|alert| alert.metric == metric) {
-                Some(place) if value >= limit => self.alerts[place].value = value,
-                Some(place) => {
-                    let fired = self.alerts.remove(place).event;
+                Some(index) if value >= limit => self.alerts[index].value = value,
+                Some(index) => {
+                    let fired = self.alerts.remove(index).event;
                     self.trace.record(self.now, node, fired, Fact::AlertResolved { name });
                 }
                 None if value >= limit => {

@@ -135,10 +135,10 @@ impl World {
         }
         self.make_keys(topic, &workload.key);
         let limits = self.resolve_limits(&workload.limits);
-        for (place, (number, mut listed)) in setup.producers_of(topic).zip(dealt).enumerate() {
+        for (index, (number, mut listed)) in setup.producers_of(topic).zip(dealt).enumerate() {
             let application = &mut self.nodes.producer_apps[usize::from(number) - 1];
             sort_by_key(&mut listed, |(at, _)| *at);
-            application.configure((workload, place), self.sources[topic].keying.clone(), &limits, listed);
+            application.configure((workload, index), self.sources[topic].keying.clone(), &limits, listed);
         }
     }
 

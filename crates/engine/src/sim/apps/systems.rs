@@ -273,11 +273,11 @@ impl World {
             return;
         }
         let members = &self.members[self.beside_other_brokers().group];
-        let Some(place) = members.iter().position(|member| *member == consumer) else {
+        let Some(index) = members.iter().position(|member| *member == consumer) else {
             return;
         };
         for product in System::OTHER_BROKERS {
-            self.order(NodeId::System(product), NodeCommand::Alike(place as u8, fault), cause);
+            self.order(NodeId::System(product), NodeCommand::Alike(index as u8, fault), cause);
         }
     }
 

@@ -78,12 +78,12 @@ impl World {
 
     /// Unregisters the leaving brokers whose process has ended.
     pub(in crate::sim) fn finish_removals(&mut self) {
-        while let Some(place) = self
+        while let Some(index) = self
             .leaving
             .iter()
             .position(|(broker, _)| !self.is_there((*broker).into()))
         {
-            let (broker, cause) = self.leaving.remove(place);
+            let (broker, cause) = self.leaving.remove(index);
             self.enter(NodeId::from(broker), ProcessState::Removed);
             self.ask_controller(
                 AdminRequest::UnregisterBroker(broker),

@@ -292,8 +292,8 @@ impl World {
 
     /// Limits a broker's disk. The limit stays when the broker restarts.
     fn set_disk(&mut self, broker: BrokerId, bytes_per_s: Option<u64>, cause: EventId) {
-        let place = usize::from(broker.0).checked_sub(1);
-        if let Some(disk) = place.and_then(|place| self.disks.get_mut(place)) {
+        let index = usize::from(broker.0).checked_sub(1);
+        if let Some(disk) = index.and_then(|index| self.disks.get_mut(index)) {
             *disk = bytes_per_s;
             self.order(broker.into(), NodeCommand::SetDisk(bytes_per_s), cause);
         }
@@ -301,15 +301,15 @@ impl World {
 
     /// The limit of a broker's disk in bytes per second, if there is one.
     pub(crate) fn disk_of(&self, broker: BrokerId) -> Option<u64> {
-        let place = usize::from(broker.0).checked_sub(1)?;
-        self.disks.get(place).copied().flatten()
+        let index = usize::from(broker.0).checked_sub(1)?;
+        self.disks.get(index).copied().flatten()
     }
 
     /// When the authoritative controller last received a heartbeat or a registration of the broker.
     pub(crate) fn heard_us(&self, broker: BrokerId) -> Option<Micros> {
         let row = usize::from(self.authority().number()).checked_sub(1)?;
-        let place = usize::from(broker.0).checked_sub(1)?;
-        *self.heard.get(row)?.get(place)?
+        let index = usize::from(broker.0).checked_sub(1)?;
+        *self.heard.get(row)?.get(index)?
     }
 
     /// Records that a controller received a heartbeat or a registration.

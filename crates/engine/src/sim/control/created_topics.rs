@@ -124,9 +124,9 @@ impl World {
             (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
             self.trace.statistics.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
-                let place = usize::from(number) - 1;
-                self.nodes.producers[place].0 = producer.0;
-                self.nodes.producer_apps[place] = self.nodes.producer_apps[place].successor();
+                let index = usize::from(number) - 1;
+                self.nodes.producers[index].0 = producer.0;
+                self.nodes.producer_apps[index] = self.nodes.producer_apps[index].successor();
             }
         } else {
             self.sources.push(source);

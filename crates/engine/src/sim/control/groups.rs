@@ -156,15 +156,15 @@ impl World {
     /// The application around the consumer with that number.
     #[must_use]
     pub fn consumer_app(&self, number: u8) -> Option<&ConsumerApp> {
-        let place = usize::from(number).checked_sub(1)?;
-        self.nodes.consumers.get(place).map(|(app, _)| app)
+        let index = usize::from(number).checked_sub(1)?;
+        self.nodes.consumers.get(index).map(|(app, _)| app)
     }
 
     /// The producer in the process of that consumer, for its copies or its results.
     #[must_use]
     pub fn producer_of_consumer(&self, number: u8) -> Option<&Producer> {
-        let place = usize::from(number).checked_sub(1)?;
-        self.nodes.relays.get(place)?.as_ref().map(|(producer, _)| producer)
+        let index = usize::from(number).checked_sub(1)?;
+        self.nodes.relays.get(index)?.as_ref().map(|(producer, _)| producer)
     }
 
     /// The consumers of a group with their numbers, running or not.

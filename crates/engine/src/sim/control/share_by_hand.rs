@@ -31,8 +31,8 @@ impl World {
 
     /// The results that a driven application has received.
     pub fn share_hand(&mut self, consumer: u8) -> Option<&mut ShareByHand> {
-        let place = usize::from(consumer).checked_sub(1)?;
-        self.nodes.share_consumers.get_mut(place)?.0.hand_mut()
+        let index = usize::from(consumer).checked_sub(1)?;
+        self.nodes.share_consumers.get_mut(index)?.0.hand_mut()
     }
 
     /// The settings of a share group: its own, or else those of the brokers.

@@ -30,7 +30,7 @@ struct Transactor {
 impl Outputs {
     fn transactor(&mut self, id: &TransactionalId) -> &mut Transactor {
         let all = &mut self.transactors;
-        let place = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
+        let index = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
             if all.len() == MAX_TRANSACTORS {
                 all.remove(0);
             }
@@ -41,7 +41,7 @@ impl Outputs {
             });
             all.len() - 1
         });
-        &mut all[place]
+        &mut all[index]
     }
 }
 

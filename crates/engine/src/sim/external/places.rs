@@ -17,11 +17,11 @@ pub struct RealRecordPlace {
 
 impl RealRecordPlace {
     /// `None` if no real client has written the batch.
-    pub(super) fn new(partition: PartitionId, offset: Offset, batch: &Batch, place: usize) -> Option<Self> {
+    pub(super) fn new(partition: PartitionId, offset: Offset, batch: &Batch, index: usize) -> Option<Self> {
         Some(Self {
             partition,
             offset,
-            payload: (batch.payload()?.id, batch.offset_delta(place)),
+            payload: (batch.payload()?.id, batch.offset_delta(index)),
         })
     }
 }
@@ -42,10 +42,10 @@ impl World {
             let (_, log) = self.authoritative_replica(partition, self.image().partitions.get(&partition)?)?;
             log.entries_backwards().find_map(|entry| {
                 let records = entry.batch.peek_records();
-                let place = records
+                let index = records
                     .iter()
                     .position(|record| (record.subject, record.sequence) == (subject, sequence))?;
-                RealRecordPlace::new(partition, entry.offset_at(place), &entry.batch, place)
+                RealRecordPlace::new(partition, entry.offset_at(index), &entry.batch, index)
             })
         };
         let topics = self.topics();

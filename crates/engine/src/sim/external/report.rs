@@ -223,11 +223,11 @@ impl World {
         for (base_offset, own) in ledger.lost() {
             let (batch, client) = (&own.batch, own.batch.producer);
             report.clients[usize::from(client.number()) - 1].outcomes.lost += u64::from(batch.len());
-            for place in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
-                let offset = base_offset + u64::from(batch.offset_delta(place));
+            for index in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
+                let offset = base_offset + u64::from(batch.offset_delta(index));
                 report.lost_records.push(ExternalRecordReport {
                     lost_by: own.lost_by,
-                    ..self.record_report((partition, offset), client, Some((batch, place)))
+                    ..self.record_report((partition, offset), client, Some((batch, index)))
                 });
             }
         }

@@ -74,7 +74,7 @@ impl RecentRecords {
             Some(own) => hash(own.producer_id, own.epoch.into()),
             None => hash(entry.base_offset, !u64::from(partition.index)),
         };
-        for (place, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
+        for (index, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
             let own = First {
                 partition,
                 offset: entry.base_offset as u32,
@@ -82,7 +82,7 @@ impl RecentRecords {
                 timestamp,
                 latest: timestamp,
             };
-            let (offset, equal) = (entry.offset_at(place), self.compare(key, own));
+            let (offset, equal) = (entry.offset_at(index), self.compare(key, own));
             if let Some(repeat) = equal.filter(|_| !retried.contains(&offset)) {
                 found(offset, repeat);
             }
@@ -133,8 +133,8 @@ impl RecentRecords {
 /// The key and the timestamp of each record of a real batch.
 fn contents(topic: TopicId, batch: &Batch, fingerprints: &[u64]) -> impl Iterator<Item = (u64, Timestamp)> {
     let of_topic = hash(topic.0.into(), 0);
-    batch.create_times().enumerate().map_while(move |(place, timestamp)| {
-        let fingerprint = fingerprints.get(batch.offset_delta(place) as usize)?;
+    batch.create_times().enumerate().map_while(move |(index, timestamp)| {
+        let fingerprint = fingerprints.get(batch.offset_delta(index) as usize)?;
         Some((fingerprint ^ of_topic, timestamp))
     })
 }

@@ -162,10 +162,10 @@ impl Network {
     /// Ends [`Network::power_off`]. Returns the held messages of the links that work again, as [`Network::heal`] does.
     pub(in crate::sim) fn power_on(&mut self, machine: NodeSet, now: Micros) -> Vec<(Micros, Parcel)> {
         let (faults, mut released) = (&mut self.parameters.faults, Vec::new());
-        let Some(place) = faults.powerless.iter().position(|other| *other == machine) else {
+        let Some(index) = faults.powerless.iter().position(|other| *other == machine) else {
             return released;
         };
-        faults.powerless.remove(place);
+        faults.powerless.remove(index);
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if crosses(machine, *from, *to) && !faults.is_cut(*from, *to) {
                 released.extend(link.heal(now));

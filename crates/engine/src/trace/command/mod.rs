@@ -198,9 +198,9 @@ impl Command {
 /// Replaces each name in braces by its value, as files write it.
 fn written(template: &str, arguments: &Arguments) -> String {
     let mut text = String::new();
-    for (place, part) in template.split(['{', '}']).enumerate() {
+    for (index, part) in template.split(['{', '}']).enumerate() {
         match arguments.iter().find(|(name, _)| *name == part) {
-            Some((name, value)) if place % 2 == 1 => text.push_str(&value.write(name)),
+            Some((name, value)) if index % 2 == 1 => text.push_str(&value.write(name)),
             _ => text.push_str(part),
         }
     }

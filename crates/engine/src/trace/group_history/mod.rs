@@ -255,9 +255,9 @@ impl GroupHistory {
                 self.rebalancing_us += event.at.saturating_sub(last.from_us);
             }
         }
-        for place in 0..self.members.len() {
-            self.members[place].is_spare &= is_over;
-            self.look(place, event.at);
+        for index in 0..self.members.len() {
+            self.members[index].is_spare &= is_over;
+            self.look(index, event.at);
         }
     }
 
@@ -304,9 +304,9 @@ impl GroupHistory {
     fn end(&mut self, node: NodeId, partition: PartitionId, end: SpanEnd, now: Micros) {
         let consumer = node.number();
         let mut open = self.open.iter();
-        let place = open.position(|span| (span.consumer, span.partition) == (consumer, partition));
-        if let Some(place) = place {
-            let mut span = self.open.remove(place);
+        let index = open.position(|span| (span.consumer, span.partition) == (consumer, partition));
+        if let Some(index) = index {
+            let mut span = self.open.remove(index);
             (span.until_us, span.end) = (now, end);
             keep(&mut self.spans, span, Self::MAX_SPANS);
             let mut known = self.partitions.iter_mut();
@@ -334,17 +334,17 @@ impl GroupHistory {
     fn change(&mut self, node: NodeId, now: Micros, change: impl FnOnce(&mut Member)) {
         let consumer = node.number();
         let known = self.members.iter().position(|member| member.consumer == consumer);
-        let place = known.unwrap_or_else(|| {
+        let index = known.unwrap_or_else(|| {
             self.members.push(Member::new(consumer, now));
             self.members.len() - 1
         });
-        change(&mut self.members[place]);
-        self.look(place, now);
+        change(&mut self.members[index]);
+        self.look(index, now);
     }
 
     /// Starts a new spell if the member's activity has changed.
-    fn look(&mut self, place: usize, now: Micros) {
-        let member = &mut self.members[place];
+    fn look(&mut self, index: usize, now: Micros) {
+        let member = &mut self.members[index];
         let does = member.activity();
         if does != member.does {
             let mut spell = member.spell();

@@ -50,9 +50,9 @@ impl Player<'_> {
 
     pub(super) fn log_contents(&self, step: &Value) -> Result<Value, Needs> {
         let log = self.log(step)?;
-        let segments = log.segments().iter().enumerate().map(|(place, segment)| {
-            let entries = log.entries_between(segment.base, log.segment_end(place));
-            let recorded = items(&step["result"][place]["batches"]).chain(std::iter::repeat(&Value::Null));
+        let segments = log.segments().iter().enumerate().map(|(index, segment)| {
+            let entries = log.entries_between(segment.base, log.segment_end(index));
+            let recorded = items(&step["result"][index]["batches"]).chain(std::iter::repeat(&Value::Null));
             let batches: Vec<Value> = entries
                 .zip(recorded)
                 .map(|(entry, recorded)| self.batch(entry, recorded))

@@ -183,8 +183,8 @@ impl<'a> Player<'a> {
             if transactions.is_some() {
                 self.act(region, "begin:p1")?;
             }
-            for place in 0..count {
-                self.send_one(region, place.checked_rem(keys.len()).map(|key| keys[key].clone()));
+            for index in 0..count {
+                self.send_one(region, index.checked_rem(keys.len()).map(|key| keys[key].clone()));
             }
             self.wait(200 * MS);
             if transactions.is_some() {

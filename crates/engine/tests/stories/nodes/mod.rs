@@ -167,10 +167,10 @@ impl<'a> Player<'a> {
 
     /// The process with this `node.id`. A controller that shares its process goes by its broker.
     fn node(&self, id: &Value) -> Result<NodeId, Needs> {
-        let place = ids_with(self.story, "controller")
+        let index = ids_with(self.story, "controller")
             .iter()
             .position(|known| *id == *known);
-        let controller = place.map(|place| NodeId::Controller(place as u8 + 1));
+        let controller = index.map(|index| NodeId::Controller(index as u8 + 1));
         self.broker(id)
             .map(NodeId::from)
             .or_else(|needs| controller.ok_or(needs))

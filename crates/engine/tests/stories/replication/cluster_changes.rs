@@ -143,9 +143,9 @@ pub(super) fn minimum(story: &Value, setup: &Setup, results: &mut Results) -> Re
     }
     cluster.run_until(last + 5 * SECOND);
     let before = |words: &str| {
-        let place = steps(story).position(|(_, what)| what.starts_with(words));
-        place
-            .and_then(|place| visible_after.get(place).copied())
+        let index = steps(story).position(|(_, what)| what.starts_with(words));
+        index
+            .and_then(|index| visible_after.get(index).copied())
             .map(|n| n as f64)
     };
     results.number("acks_1_acknowledged", Some(cluster.count("acknowledged") as f64 - 6.0));

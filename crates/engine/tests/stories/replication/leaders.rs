@@ -38,8 +38,8 @@ pub(super) fn minimum_changes(story: &Value, setup: &Setup, results: &mut Result
         changes.extend(is_change.then_some(at));
     }
     cluster.run_until(cluster.world.now() + 2 * SECOND);
-    let ms_after = |place: usize, is_it: fn(&Event) -> bool| {
-        let from = *changes.get(place)?;
+    let ms_after = |index: usize, is_it: fn(&Event) -> bool| {
+        let from = *changes.get(index)?;
         cluster.first(from, is_it).map(|at| seconds(at - from) * 1e3)
     };
     let refused = ms_after(

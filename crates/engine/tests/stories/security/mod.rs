@@ -161,8 +161,8 @@ fn setup(story: &Value) -> Result<Setup, Needs> {
     set(&mut setup, "group.initial.rebalance.delay.ms", &json!(0))?;
     let steps = || items(&story["steps"]);
     let first_start = steps().position(|step| step["start"].is_string());
-    for (place, step) in steps().enumerate() {
-        if step["operator"] == "create topics" && Some(place) > first_start {
+    for (index, step) in steps().enumerate() {
+        if step["operator"] == "create topics" && Some(index) > first_start {
             return Err("a topic that comes later".into());
         }
         for topic in items(&step["topics"]).map(text) {
@@ -176,7 +176,7 @@ fn setup(story: &Value) -> Result<Setup, Needs> {
         }
         if matches!(text(&step["role"]), "share" | "streams") {
             add_application(&mut setup, step)?;
-            if Some(place) != first_start {
+            if Some(index) != first_start {
                 return Err("a second start of a share consumer or of Kafka Streams".into());
             }
         }

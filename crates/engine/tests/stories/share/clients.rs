@@ -68,8 +68,8 @@ impl<'a> Clients<'a> {
         }
         // Consumers are numbered group by group.
         let mut numbered: Vec<(usize, String, &Value)> = Vec::new();
-        for (place, (group, step)) in opened.iter().enumerate() {
-            numbered.push((place, group.clone(), step));
+        for (index, (group, step)) in opened.iter().enumerate() {
+            numbered.push((index, group.clone(), step));
             match setup.topics[0]
                 .share_groups
                 .iter_mut()
@@ -89,17 +89,17 @@ impl<'a> Clients<'a> {
                 .position(|known| known.name == group)
                 .unwrap_or(0)
         };
-        numbered.sort_by_key(|(place, group, _)| (place_of(group), *place));
+        numbered.sort_by_key(|(index, group, _)| (place_of(group), *index));
         let mut coming: Vec<(usize, Opened)> = Vec::new();
         let mut own = Vec::new();
-        for ((place, group, step), number) in numbered.iter().zip(1..) {
+        for ((index, group, step), number) in numbered.iter().zip(1..) {
             let config = config(step, &setup, u8::try_from(place_of(group)).unwrap_or(0))?;
             own.push((number, config));
             let name = step["name"].as_str().unwrap_or_default().to_owned();
             let group = group.clone();
-            coming.push((*place, Opened { name, group, number }));
+            coming.push((*index, Opened { name, group, number }));
         }
-        coming.sort_by_key(|(place, _)| *place);
+        coming.sort_by_key(|(index, _)| *index);
         setup.own_share_consumers = own;
         let mut world = World::new(&setup);
         world.run_until(START);
@@ -143,8 +143,8 @@ impl<'a> Clients<'a> {
 
     /// Opens the next consumer with that name.
     pub(super) fn open(&mut self, name: &str) {
-        if let Some(place) = self.coming.iter().position(|coming| coming.name == name) {
-            self.open.push(self.coming.remove(place));
+        if let Some(index) = self.coming.iter().position(|coming| coming.name == name) {
+            self.open.push(self.coming.remove(index));
         }
     }
 

@@ -13,8 +13,8 @@ use partitura_engine::sim::World;
 pub(super) fn run(arguments: &[&str], world: &mut World) -> Result<Vec<String>, String> {
     let has = |flag: &str| arguments.contains(&flag);
     let value = |flag: &str| {
-        let place = arguments.iter().position(|argument| *argument == flag)?;
-        arguments.get(place + 1).copied()
+        let index = arguments.iter().position(|argument| *argument == flag)?;
+        arguments.get(index + 1).copied()
     };
     let group = value("--group").ok_or("kafka-share-groups.sh without --group")?;
     if has("--describe") {

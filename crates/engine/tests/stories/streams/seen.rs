@@ -157,11 +157,11 @@ impl Player<'_> {
                     .is_some_and(|marker| marker.commit)
             };
             for batch in log.entries_from(0).filter(is_committed).map(|entry| &entry.batch) {
-                output.extend(batch.records().iter().enumerate().map(|(place, record)| Written {
+                output.extend(batch.records().iter().enumerate().map(|(index, record)| Written {
                     partition: partition.index,
                     record: *record,
-                    timestamp: batch.timestamp_at(place),
-                    sent_us: batch.sent_us(place),
+                    timestamp: batch.timestamp_at(index),
+                    sent_us: batch.sent_us(index),
                 }));
             }
         }

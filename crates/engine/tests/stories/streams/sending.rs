@@ -43,9 +43,9 @@ fn micros(seconds: f64) -> Timestamp {
     (seconds * 1e3).round() as Timestamp * 1_000
 }
 
-/// The item at that place of a list that begins again at its end.
-fn in_turn<T>(list: &[T], place: usize) -> Option<&T> {
-    list.get(place.checked_rem(list.len())?)
+/// The item at that index of a list that begins again at its end.
+fn in_turn<T>(list: &[T], index: usize) -> Option<&T> {
+    list.get(index.checked_rem(list.len())?)
 }
 
 impl Player<'_> {
@@ -55,8 +55,8 @@ impl Player<'_> {
             return Ok(());
         }
         let topic = step["topic"].as_str().unwrap_or(INPUT);
-        let place = self.sent.topics.iter().position(|known| *known == topic);
-        let place = place.ok_or_else(|| format!("the topic {topic}"))?;
+        let index = self.sent.topics.iter().position(|known| *known == topic);
+        let index = index.ok_or_else(|| format!("the topic {topic}"))?;
         let keys: Vec<String> = match &step["keys"] {
             Value::Null => vec!["k".to_owned()],
             Value::Number(count) => (0..count.as_u64().unwrap_or(0)).map(|key| format!("k{key}")).collect(),
@@ -95,7 +95,7 @@ impl Player<'_> {
                 .as_f64()
                 .map(|by| self.world.now().cast_signed() + micros(by));
             self.send_one(
-                (place, partition),
+                (index, partition),
                 (key, in_turn(&values, n).unwrap_or(&"v")),
                 event.or(ahead),
             );

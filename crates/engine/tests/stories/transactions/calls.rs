@@ -200,10 +200,10 @@ impl<'a> Player<'a> {
     /// The recorded list, if every outcome has the recorded offset or class.
     fn results_of_sends(&mut self, client: u8, recorded: &Value) -> Value {
         let tickets = self.tickets.get(&client).cloned().unwrap_or_default();
-        let described = tickets.into_iter().enumerate().map(|(place, ticket)| {
+        let described = tickets.into_iter().enumerate().map(|(index, ticket)| {
             outcome_of(self.program.await_outcome(client, ticket)).unwrap_or_else(|thrown| {
-                let is_same = thrown == classes(&recorded[place]["throws"]);
-                if is_same { recorded[place].clone() } else { thrown }
+                let is_same = thrown == classes(&recorded[index]["throws"]);
+                if is_same { recorded[index].clone() } else { thrown }
             })
         });
         described.collect()

@@ -228,13 +228,13 @@ fn one_by_one(log: &Value) -> Value {
             (line["marker"], line["coordinator_epoch"]) = (marker.clone(), or_zero("coordinator_epoch"));
             lines.push(line);
         }
-        for (place, value) in items(&entry["values"]).enumerate() {
-            let offset = entry["offsets"][place].as_u64().unwrap_or(first + place as u64);
+        for (index, value) in items(&entry["values"]).enumerate() {
+            let offset = entry["offsets"][index].as_u64().unwrap_or(first + index as u64);
             let mut line = line(offset);
             line["sequence"] = (entry["first_sequence"].as_u64().unwrap_or(0) + offset - first).into();
             (line["plain"], line["value"]) = ((entry["plain"] == true).into(), value.clone());
             if let Some(keys) = entry.get("keys") {
-                line["key"] = keys[place].clone();
+                line["key"] = keys[index].clone();
             }
             lines.push(line);
         }

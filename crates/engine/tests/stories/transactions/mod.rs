@@ -97,9 +97,9 @@ impl<'a> Player<'a> {
     }
 
     fn broker(&self, name: &str) -> Result<BrokerId, Needs> {
-        let place = ["X", "Y", "Z"].iter().position(|known| *known == name);
-        place
-            .and_then(|place| self.brokers.get(place).copied())
+        let index = ["X", "Y", "Z"].iter().position(|known| *known == name);
+        index
+            .and_then(|index| self.brokers.get(index).copied())
             .ok_or_else(|| format!("the broker {name}"))
     }
 
@@ -131,8 +131,8 @@ impl<'a> Player<'a> {
     }
 
     fn play(mut self) -> Result<Vec<String>, Needs> {
-        for (place, step) in items(&self.story["steps"]).enumerate() {
-            self.step = place;
+        for (index, step) in items(&self.story["steps"]).enumerate() {
+            self.step = index;
             if step.get("call").is_some() {
                 self.call(step)?;
             } else if step.get("look").is_some() {

@@ -221,11 +221,11 @@ impl RegionTraffic {
 
 #[inline]
 fn entry<K: PartialEq>(list: &mut Vec<(K, Passage)>, key: K) -> &mut Passage {
-    let place = list.iter().position(|(other, _)| *other == key).unwrap_or_else(|| {
+    let index = list.iter().position(|(other, _)| *other == key).unwrap_or_else(|| {
         list.push((key, Passage::default()));
         list.len() - 1
     });
-    &mut list[place].1
+    &mut list[index].1
 }
 
 /// The movement of records in the whole run.

@@ -78,7 +78,7 @@ impl NamedRecords {
         let Some(entry) = replica.and_then(|replica| replica.log().entries_from(base_offset).next()) else {
             return;
         };
-        for (place, record) in entry.batch.records().iter().enumerate() {
+        for (index, record) in entry.batch.records().iter().enumerate() {
             let id = (record.subject, record.sequence);
             let value = record.value.filter(|_| !record.is_tombstone());
             if value.is_some() && self.find(id).is_none() {
@@ -87,10 +87,10 @@ impl NamedRecords {
                     Some(key) if key == record.subject => RouteKey::Own,
                     Some(key) => RouteKey::Part(key),
                 };
-                self.add(id, key, entry.batch.sent_us(place), partition.index);
+                self.add(id, key, entry.batch.sent_us(index), partition.index);
             }
             if let Some(named) = self.find(id) {
-                (named.partition, named.offset) = (partition.index, Some(entry.offset_at(place)));
+                (named.partition, named.offset) = (partition.index, Some(entry.offset_at(index)));
                 named.text = value.map(|value| world.dictionary().value_text(value).into());
             }
         }
@@ -116,11 +116,11 @@ impl NamedRecords {
             // One that has been read goes first.
             let read = |record: &NamedRecord| has_text_only(record) && record.handled.is_some();
             let oldest = self.records.iter().position(read);
-            if let Some(place) = oldest.or_else(|| self.records.iter().position(has_text_only)) {
-                self.records.remove(place);
+            if let Some(index) = oldest.or_else(|| self.records.iter().position(has_text_only)) {
+                self.records.remove(index);
             }
         }
-        let place = self.records.partition_point(|record| record.sent_us <= sent_us);
+        let index = self.records.partition_point(|record| record.sent_us <= sent_us);
         let record = NamedRecord {
             id,
             text: None,
@@ -131,7 +131,7 @@ impl NamedRecords {
             handled: None,
             turn: 0,
         };
-        self.records.insert(place, record);
-        &mut self.records[place]
+        self.records.insert(index, record);
+        &mut self.records[index]
     }
 }

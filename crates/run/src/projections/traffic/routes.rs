@@ -119,15 +119,15 @@ impl Routes {
     pub(super) fn add(&mut self, at_us: Micros, subject: KeyId, key: Option<KeyId>, partition: u16) -> RouteKey {
         let factor = self.meter.add(at_us);
         self.scale(factor);
-        let place = self.admit(subject);
+        let index = self.admit(subject);
         let key = match key {
             None => RouteKey::None,
-            Some(_) if place == 0 => RouteKey::Many,
+            Some(_) if index == 0 => RouteKey::Many,
             Some(key) if key == subject => RouteKey::Own,
             Some(_) if self.has_many_parts => RouteKey::Many,
             Some(key) => RouteKey::Part(key),
         };
-        self.subjects[place].add((partition, key));
+        self.subjects[index].add((partition, key));
         key
     }
 
@@ -162,13 +162,13 @@ impl Routes {
 impl SubjectRoutes {
     #[inline]
     fn add(&mut self, to: (u16, RouteKey)) {
-        let place = match self.routes.binary_search_by_key(&to, |route| route.to) {
-            Ok(place) => place,
+        let index = match self.routes.binary_search_by_key(&to, |route| route.to) {
+            Ok(index) => index,
             Err(_) => self.begin(to),
         };
-        self.routes[place].weight += 1.0;
+        self.routes[index].weight += 1.0;
         if self.has_stale {
-            self.take_from_stale(place);
+            self.take_from_stale(index);
         }
     }
 
@@ -178,37 +178,37 @@ impl SubjectRoutes {
         let is_one_key = matches!(to.1, RouteKey::Own | RouteKey::Part(_));
         let moved = |route: &CountedRoute| is_one_key && route.is_old && route.to.1 == to.1;
         let before = self.routes.iter().position(moved);
-        let weight = before.map_or(0.0, |place| self.routes.remove(place).weight);
-        let place = self.routes.partition_point(|route| route.to < to);
+        let weight = before.map_or(0.0, |index| self.routes.remove(index).weight);
+        let index = self.routes.partition_point(|route| route.to < to);
         let route = CountedRoute {
             to,
             weight,
             is_stale: false,
             is_old: false,
         };
-        self.routes.insert(place, route);
-        place
+        self.routes.insert(index, route);
+        index
     }
 
     /// The subject keeps its rate, while its old routes hand it over to the new ones.
     #[cold]
-    fn take_from_stale(&mut self, place: usize) {
+    fn take_from_stale(&mut self, index: usize) {
         const HANDED_OVER: f32 = 0.15;
-        self.routes[place].is_stale = false;
+        self.routes[index].is_stale = false;
         let mut taken = 0.0;
         for route in self.routes.iter_mut().filter(|route| route.is_stale) {
             taken += route.weight * HANDED_OVER;
             route.weight *= 1.0 - HANDED_OVER;
         }
-        self.routes[place].weight += taken;
+        self.routes[index].weight += taken;
         // With one key for each subject, or with none, the first record shows that the old keys are out of use.
-        let key = self.routes[place].to.1;
+        let key = self.routes[index].to.1;
         let is_only = matches!(key, RouteKey::Own | RouteKey::None);
         let is_over = |route: &CountedRoute| {
             let is_replaced = is_only && route.to.1 != key;
             route.is_stale && (is_replaced || route.weight < Routes::MIN_WEIGHT)
         };
-        self.routes[place].weight += self.routes.iter().filter(|r| is_over(r)).map(|r| r.weight).sum::<f32>();
+        self.routes[index].weight += self.routes.iter().filter(|r| is_over(r)).map(|r| r.weight).sum::<f32>();
         self.routes.retain(|route| !is_over(route));
         self.has_stale = self.routes.iter().any(|route| route.is_stale);
     }

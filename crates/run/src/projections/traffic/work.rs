@@ -113,8 +113,8 @@ impl Work {
     }
 
     /// How many records it has processed about the subject with that [place](super::Routes::place_of).
-    pub fn count(&self, handler: Handler, place: usize) -> u64 {
-        let counts = self.find(handler).and_then(|work| work.counts.get(place));
+    pub fn count(&self, handler: Handler, index: usize) -> u64 {
+        let counts = self.find(handler).and_then(|work| work.counts.get(index));
         counts.copied().unwrap_or(0)
     }
 
@@ -170,10 +170,10 @@ impl Work {
     /// Notes the offsets that this one overtakes. Returns whether it was overtaken itself.
     fn pass_out_of_order(&mut self, partition: u16, offset: Offset, reached: Offset) -> bool {
         let has_it = |(own, offsets): &(u16, Range<Offset>)| *own == partition && offsets.contains(&offset);
-        let place = (offset < reached)
+        let index = (offset < reached)
             .then(|| self.overtaken.iter().rposition(has_it))
             .flatten();
-        let around = place.and_then(|place| self.overtaken.remove(place));
+        let around = index.and_then(|index| self.overtaken.remove(index));
         let left = match &around {
             Some((_, offsets)) => [offsets.start..offset, offset + 1..offsets.end],
             None => [reached..offset, 0..0],

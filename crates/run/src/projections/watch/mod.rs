@@ -208,14 +208,14 @@ impl SymptomWatch {
 
     fn lane(&mut self, partition: PartitionId, producer: NodeId) -> &mut Unacknowledged {
         let lanes = &mut self.at(partition).unacknowledged;
-        let place = lanes
+        let index = lanes
             .iter()
             .position(|lane| lane.producer == producer)
             .unwrap_or_else(|| {
                 lanes.push(Unacknowledged::new(producer));
                 lanes.len() - 1
             });
-        &mut lanes[place]
+        &mut lanes[index]
     }
 
     fn get(&self, partition: PartitionId) -> Option<&PartitionWatch> {

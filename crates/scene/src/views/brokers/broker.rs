@@ -17,7 +17,7 @@ use partitura_run::symptom::{Severity, SymptomKind};
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let (view, grid) = (cluster.view, &cluster.grid);
-    let Some(rect) = cluster.column(broker.id).map(|place| grid.columns[place]) else {
+    let Some(rect) = cluster.column(broker.id).map(|index| grid.columns[index]) else {
         return;
     };
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));

@@ -46,11 +46,11 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();
     let pitch = height / cards.len().max(1) as f64;
     let size = (0.86 * pitch).min(if grid.right.w < 110.0 { 48.0 } else { 68.0 });
-    let centre = |place: usize| Point::new(grid.right.centre().x, grid.top + pitch * (place as f64 + 0.5));
+    let centre = |index: usize| Point::new(grid.right.centre().x, grid.top + pitch * (index as f64 + 0.5));
     cards
         .into_iter()
         .enumerate()
-        .map(|(place, card)| (card, around(centre(place), grid.right.w, size)))
+        .map(|(index, card)| (card, around(centre(index), grid.right.w, size)))
         .collect()
 }
 

@@ -73,15 +73,15 @@ impl Face {
             .unwrap_or(Self { count: fewest, ..self })
     }
 
-    /// The x in front of the tile at that place.
-    fn border(&self, place: usize) -> f64 {
-        self.slots.x + self.slots.w * place as f64 / self.count as f64
+    /// The x in front of the tile at that index.
+    fn border(&self, index: usize) -> f64 {
+        self.slots.x + self.slots.w * index as f64 / self.count as f64
     }
 
-    fn slot(&self, place: usize) -> Rect {
+    fn slot(&self, index: usize) -> Rect {
         let pitch = self.slots.w / self.count as f64;
         let gap = (pitch * 0.1).clamp(1.0, 3.0);
-        Rect::new(self.border(place) + gap / 2.0, self.slots.y, pitch - gap, self.slots.h)
+        Rect::new(self.border(index) + gap / 2.0, self.slots.y, pitch - gap, self.slots.h)
     }
 
     /// The height that is left below the tiles.
@@ -237,10 +237,10 @@ impl Cell<'_> {
     /// `named` has the records of the story that have their name already.
     fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row, named: &mut Vec<RecordId>) {
         let (face, mut tiles) = (&self.face, Vec::new());
-        for (place, record) in self.shown.iter().enumerate() {
+        for (index, record) in self.shown.iter().enumerate() {
             let (id, tile) = (
                 (record.subject, record.sequence),
-                self.tile(sheet, row, record, face.slot(place)),
+                self.tile(sheet, row, record, face.slot(index)),
             );
             // In a lesson, a duplicate that the step is not about would distract.
             if self.role == Role::Leader && (tile.is_named() || !sheet.playback.is_lesson()) {
@@ -265,7 +265,7 @@ impl Cell<'_> {
             }
         }
         let mut shapes = draw_tiles(tiles.iter());
-        let empty = (self.shown.len()..face.count).map(|place| face.slot(place));
+        let empty = (self.shown.len()..face.count).map(|index| face.slot(index));
         shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_places(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
             shapes.extend(self.answers(row));
@@ -308,8 +308,8 @@ impl Cell<'_> {
         let (mut ticks, mut dots, y) = (PathData::default(), PathData::default(), self.face.slots.bottom() + 8.0);
         // The new leader has acknowledged the retry of a record that this replica will delete.
         let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.parts_at || row.lost > 0;
-        for (place, record) in self.shown.iter().enumerate().filter(is_own) {
-            let x = self.face.slot(place).centre().x;
+        for (index, record) in self.shown.iter().enumerate().filter(is_own) {
+            let x = self.face.slot(index).centre().x;
             match record.acknowledged {
                 true => ticks.add_lines(&[(x - 4.0, y), (x - 1.0, y + 3.0), (x + 4.0, y - 3.0)]),
                 false => dots.add_lines(&[(x, y), (x + 0.1, y)]),

@@ -130,7 +130,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
     let runs = |id| {
         cluster
             .column(id)
-            .is_some_and(|place| ProcessStatus::from(view.brokers[place].process).runs())
+            .is_some_and(|index| ProcessStatus::from(view.brokers[index].process).runs())
     };
     let newest = |id| {
         copy(id)?

@@ -144,9 +144,9 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     }
     sort_by_key(&mut all, |(taken, _)| taken.at_us);
     let (mut line, mut holders) = (PathData::default(), Vec::new());
-    for (place, (taken, lane)) in all.iter().enumerate() {
+    for (index, (taken, lane)) in all.iter().enumerate() {
         let is_same_id = |other: &IdTaken| other.producer_id == taken.producer_id;
-        let mut later = all[place + 1..].iter();
+        let mut later = all[index + 1..].iter();
         let next = later.find(|(other, by)| is_same_id(other) || by.producer == lane.producer);
         let (from, y) = (lane.x(taken.at_us, now), lane.key_y());
         match next {

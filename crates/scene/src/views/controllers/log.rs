@@ -68,22 +68,22 @@ impl<'r> MetadataLog<'r> {
     /// The shapes of the entries that have arrived. The others wait for [`MetadataLog::draw_flights`].
     pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &ReplicaLog) -> Vec<Shape> {
         let arrived = sheet.ease(copy.part, "log end", copy.entries.len() as f64 * FINE) / FINE;
-        let empty = |place: usize| {
+        let empty = |index: usize| {
             Ink::Edge
                 .stroke(1.0)
                 .faded(0.5)
-                .rect(self.slot(copy.rect, place as f64), 3.0)
+                .rect(self.slot(copy.rect, index as f64), 3.0)
         };
         let mut shapes: Vec<Shape> = (0..self.slots).map(empty).collect();
         let shown = copy.entries.iter().enumerate().skip(self.first.round() as usize);
         for (offset, entry) in shown.take(self.slots + 1) {
-            let (place, share) = (offset as f64 - self.first, (arrived - offset as f64).min(1.0));
-            if share <= 0.0 || place > self.slots as f64 {
+            let (index, share) = (offset as f64 - self.first, (arrived - offset as f64).min(1.0));
+            if share <= 0.0 || index > self.slots as f64 {
                 continue;
             }
-            let own = self.slot(copy.rect, place);
+            let own = self.slot(copy.rect, index);
             let above = Point::new(own.centre().x, own.y - own.h);
-            let from = copy.source.map_or(above, |source| self.slot(source, place).centre());
+            let from = copy.source.map_or(above, |source| self.slot(source, index).centre());
             let rect = around(between(from, own.centre(), share), own.w, own.h);
             let opacity = if copy.runs && is_fresh(sheet, entry) { 1.0 } else { 0.4 };
             let look = ((offset as Offset) < copy.committed, opacity);

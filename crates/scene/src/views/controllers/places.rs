@@ -95,7 +95,7 @@ impl Places {
 fn row(room: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
     let pitch = ((room.w + gap) / count.max(1) as f64).min(widest + gap);
     let left = room.centre().x - (pitch * count as f64 - gap) / 2.0;
-    let card = |place: usize| Rect::new(left + pitch * place as f64, room.y, pitch - gap, room.h);
+    let card = |index: usize| Rect::new(left + pitch * index as f64, room.y, pitch - gap, room.h);
     (0..count).map(card).collect()
 }
 

@@ -68,8 +68,8 @@ fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
     };
     let radius = (servers.h / 2.0).min(servers.w / 7.0);
     let hexagon = |centre: Point| {
-        let corner = |place: u8| {
-            let angle = f64::from(place) * PI / 3.0;
+        let corner = |index: u8| {
+            let angle = f64::from(index) * PI / 3.0;
             (centre.x + radius * angle.cos(), centre.y + radius * angle.sin())
         };
         let outline = PathData::lines(&Vec::from_iter((0..=6).map(corner)));

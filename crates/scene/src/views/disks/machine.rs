@@ -142,11 +142,11 @@ impl MachinePlaces {
         }
     }
 
-    /// The place of a lane's blocks on the disk, and that in the memory.
-    pub(super) fn lane(&self, place: usize, lanes: usize) -> (Rect, Option<Rect>) {
+    /// The index of a lane's blocks on the disk, and that in the memory.
+    pub(super) fn lane(&self, index: usize, lanes: usize) -> (Rect, Option<Rect>) {
         let width = (self.disk.w - 6.0) / lanes as f64;
         let gap = (width * 0.06).min(3.0);
-        let (x, w) = (self.disk.x + 3.0 + place as f64 * width + gap, width - 2.0 * gap);
+        let (x, w) = (self.disk.x + 3.0 + index as f64 * width + gap, width - 2.0 * gap);
         let top = if self.memory.is_some() {
             6.0
         } else {

@@ -194,10 +194,10 @@ fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
     let least = if rows > 1 { 190.0 } else { 100.0 };
     let (width, height) = (area.w / columns as f64, (area.h / rows as f64).max(least));
     let gap = (width * 0.025).clamp(2.0, 10.0) + around;
-    let frame = |place: usize| {
+    let frame = |index: usize| {
         let (x, y) = (
-            area.x + (place % columns) as f64 * width,
-            area.y + (place / columns) as f64 * height,
+            area.x + (index % columns) as f64 * width,
+            area.y + (index / columns) as f64 * height,
         );
         Rect::new(x + gap, y + around, width - 2.0 * gap, height - around - below - 2.0)
     };

@@ -77,11 +77,11 @@ fn each_block_is_in_its_part_of_its_machine_and_machines_do_not_overlap() {
         ("brokers=12;partitions=20;rate=30;racks=5", 6),
     ] {
         for scene in scenes(parts, seconds) {
-            for (place, machine) in scene.machines.iter().enumerate() {
+            for (index, machine) in scene.machines.iter().enumerate() {
                 let places = machine.places;
                 assert!(Rect::new(0.0, 0.0, scene.size.0, scene.size.1).contains(&places.frame));
                 assert!(
-                    scene.machines[..place]
+                    scene.machines[..index]
                         .iter()
                         .all(|other| !other.places.frame.overlaps(&places.frame))
                 );

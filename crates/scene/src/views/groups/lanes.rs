@@ -180,8 +180,8 @@ pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane
                 None => rows.push(vec![span]),
             }
         }
-        for (place, spans) in rows.iter().enumerate() {
-            let at = y + place as f64 * (height + 2.0);
+        for (index, spans) in rows.iter().enumerate() {
+            let at = y + index as f64 * (height + 2.0);
             let ink = |span: &OwnershipSpan| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
             row(&mut bars, spans.iter().copied(), axis, (at, height), ink);
         }

@@ -105,8 +105,8 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
         .gaps
         .iter()
         .map(|gap| (Rect::new(gap.x, gap.y, gap.w, gap.h), &gap.title));
-    for (place, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= MIN_WIDTH).enumerate() {
-        sheet.thing(format!("bar-{}-{place}", lane.id), rect, title.clone(), Click::NOTHING);
+    for (index, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= MIN_WIDTH).enumerate() {
+        sheet.thing(format!("bar-{}-{index}", lane.id), rect, title.clone(), Click::NOTHING);
     }
 }
 

@@ -66,7 +66,7 @@ impl MadeFor {
 impl RunLoad {
     /// `palette` has the colours and letters of the run.
     pub fn new(palette: &Palette, made_for: MadeFor) -> Self {
-        let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|place| made_for.settings[place].clone());
+        let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|index| made_for.settings[index].clone());
         let weights = weights_of(&distribution, &weights, made_for.keys.len());
         let texts = made_for.keys.iter().map(|key| palette.text(*key));
         Self {

@@ -22,18 +22,18 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let steps = Murmur2Steps::new(key, partitions);
     let mut lines = Vec::new();
     let mut part = |title: &str, of: &[(&str, String)]| {
-        for (place, (what, value)) in of.iter().enumerate() {
+        for (index, (what, value)) in of.iter().enumerate() {
             lines.push(HashStep {
                 what: (*what).to_owned(),
                 value: value.clone(),
-                title: (place == 0).then(|| title.to_owned()),
+                title: (index == 0).then(|| title.to_owned()),
             });
         }
     };
     let start = format!("h = seed ^ length = 0x9747b28c ^ {}", key.len());
     part("Start", &[(&start, word(steps.start))]);
-    for (place, step) in steps.words.iter().take(MAX_WORDS).enumerate() {
-        let (first, last) = (place * 4, place * 4 + 3);
+    for (index, step) in steps.words.iter().take(MAX_WORDS).enumerate() {
+        let (first, last) = (index * 4, index * 4 + 3);
         part(
             &format!("Bytes {first} to {last}: {}", shown(&step.bytes)),
             &[
@@ -139,8 +139,8 @@ fn hex(byte: u8) -> String {
 /// As Java writes 32 bits in hexadecimal, in two groups: `0x12ab 34cd`.
 pub fn word(n: u32) -> String {
     let mut text = String::from("0x");
-    for (place, byte) in n.to_be_bytes().into_iter().enumerate() {
-        if place == 2 {
+    for (index, byte) in n.to_be_bytes().into_iter().enumerate() {
+        if index == 2 {
             text.push('\u{202f}');
         }
         text.push_str(&hex(byte));

@@ -61,7 +61,7 @@ pub(crate) struct Bracket {
 /// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
 pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
-    for (place, column) in strip.columns.iter().enumerate() {
+    for (index, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };
         let known = unended
             .iter()
@@ -75,13 +75,13 @@ pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> V
             unended.push(brackets.len());
             brackets.push(Bracket {
                 producer,
-                columns: place..place,
+                columns: index..index,
                 level: 0,
                 outcome,
             });
             brackets.len() - 1
         });
-        brackets[own].columns.end = place + 1;
+        brackets[own].columns.end = index + 1;
         if let ColumnContent::Marker { commit } = column.content {
             brackets[own].outcome = if commit { Outcome::Committed } else { Outcome::Aborted };
             unended.retain(|other| *other != own);

@@ -92,8 +92,8 @@ impl<'a> Cleanup<'a> {
     /// The state of a frame, and the same in a few words.
     pub(crate) fn state(&self, frame: &SegmentFrame) -> (SegmentState, String) {
         let log = self.replica.log();
-        let (place, compacts) = (frame.segments.start, log.config().cleanup.compact);
-        let segment = &log.segments()[place];
+        let (index, compacts) = (frame.segments.start, log.config().cleanup.compact);
+        let segment = &log.segments()[index];
         let left = log
             .expires_at(segment)
             .filter(|_| segment.bytes > 0)
@@ -102,9 +102,9 @@ impl<'a> Cleanup<'a> {
             0 if frame.is_freed => (SegmentState::Deleted, "freed".to_owned()),
             0 => (SegmentState::Deleted, "deleted".to_owned()),
             2.. => (SegmentState::Many, counted(frame.segments.len() as u64, "segment")),
-            _ if place < self.due && self.waits_for_copy(place) => (SegmentState::Expired, "not copied".to_owned()),
-            _ if place < self.due => (SegmentState::Expired, "expired".to_owned()),
-            _ if place + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
+            _ if index < self.due && self.waits_for_copy(index) => (SegmentState::Expired, "not copied".to_owned()),
+            _ if index < self.due => (SegmentState::Expired, "expired".to_owned()),
+            _ if index + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
             _ if compacts && segment.base < self.cleanable.first_dirty => (SegmentState::Clean, "clean".to_owned()),
             _ if compacts => (SegmentState::Dirty, "dirty".to_owned()),
             _ => (
@@ -113,7 +113,7 @@ impl<'a> Cleanup<'a> {
                         .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
                 ),
                 match left {
-                    _ if log.config().copies() && !self.waits_for_copy(place) => "copied".to_owned(),
+                    _ if log.config().copies() && !self.waits_for_copy(index) => "copied".to_owned(),
                     Some(us) if !log.config().copies() => format!("{} left", time_up(us)),
                     _ => "closed".to_owned(),
                 },
@@ -121,9 +121,9 @@ impl<'a> Cleanup<'a> {
         }
     }
 
-    /// Whether the segment at that place must stay on the disk until the remote store has it.
-    fn waits_for_copy(&self, place: usize) -> bool {
-        let (log, end) = (self.replica.log(), self.replica.log().segment_end(place));
+    /// Whether the segment at that index must stay on the disk until the remote store has it.
+    fn waits_for_copy(&self, index: usize) -> bool {
+        let (log, end) = (self.replica.log(), self.replica.log().segment_end(index));
         log.config().copies() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
     }
 

@@ -93,7 +93,7 @@ pub(crate) type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> Col
 impl LogStrip {
     /// Freed segments share one frame in front of those on the disk.
     pub(crate) fn from_log(log: &Log, describe: Describe) -> Self {
-        let offsets = |place: usize| log.segments()[place].base..log.segment_end(place);
+        let offsets = |index: usize| log.segments()[index].base..log.segment_end(index);
         let columns = |offsets: Range<Offset>, _, most| {
             let entries = &mut log.entries_between(searched_from(&offsets), offsets.end);
             last_columns(entries, offsets, log.start(), most, describe)
@@ -103,10 +103,10 @@ impl LogStrip {
 
     /// The segments of a partition in the remote store.
     pub(crate) fn from_store(stored: &[Rc<RemoteSegment>], describe: Describe) -> Self {
-        let offsets = |place: usize| stored[place].segment.base..stored[place].end;
-        let columns = |offsets: Range<Offset>, place: usize, most| {
+        let offsets = |index: usize| stored[index].segment.base..stored[index].end;
+        let columns = |offsets: Range<Offset>, index: usize, most| {
             let from = searched_from(&offsets);
-            let entries = &mut stored[place].entries.iter().filter(|entry| entry.end_offset() > from);
+            let entries = &mut stored[index].entries.iter().filter(|entry| entry.end_offset() > from);
             last_columns(entries, offsets, 0, most, describe)
         };
         match stored.len() {
@@ -164,9 +164,9 @@ impl LogStrip {
     /// The column with the newest record of each subject; `None` if the strip leaves records out.
     pub(crate) fn newest_of_each_key(&self) -> Option<BTreeMap<KeyId, usize>> {
         let mut newest = BTreeMap::new();
-        for (place, column) in self.columns.iter().enumerate() {
+        for (index, column) in self.columns.iter().enumerate() {
             match column.content {
-                ColumnContent::Record { id, .. } => newest.insert(id.0, place),
+                ColumnContent::Record { id, .. } => newest.insert(id.0, index),
                 ColumnContent::More => return None,
                 _ => continue,
             };
@@ -181,10 +181,10 @@ impl LogStrip {
     }
 
     /// Whether the record of a column is only in the remote store.
-    pub(crate) fn is_freed(&self, place: usize) -> bool {
+    pub(crate) fn is_freed(&self, index: usize) -> bool {
         self.frames
             .iter()
-            .any(|frame| frame.is_freed && frame.columns.contains(&place))
+            .any(|frame| frame.is_freed && frame.columns.contains(&index))
     }
 
     /// The columns of each batch.

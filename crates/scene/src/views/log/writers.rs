@@ -58,7 +58,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             .iter()
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
         let writer = match own {
-            Some(place) => &mut all[place],
+            Some(index) => &mut all[index],
             // An application with a new id at each start leaves many behind.
             None if owner.is_none() && state.partitions.is_empty() => continue,
             None => all.push_mut(Writer {

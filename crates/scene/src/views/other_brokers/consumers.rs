@@ -53,10 +53,10 @@ impl<'r> OtherSide<'r> {
         sheet.part(self.product.name(), rect, words, click);
     }
 
-    /// The jobs that the consumer in that place has got, and has not begun.
-    pub(super) fn prefetched(&self, place: usize) -> u64 {
-        let work = self.model.consumers().get(place).and_then(OtherConsumer::work);
-        self.model.held_by(place) - u64::from(work.is_some())
+    /// The jobs that the consumer in that index has got, and has not begun.
+    pub(super) fn prefetched(&self, index: usize) -> u64 {
+        let work = self.model.consumers().get(index).and_then(OtherConsumer::work);
+        self.model.held_by(index) - u64::from(work.is_some())
     }
 
     /// Its first consumers, in a column that ends at `right`.
@@ -82,11 +82,11 @@ impl<'r> OtherSide<'r> {
 }
 
 /// A model does not tell a crash from an end in good order. The consumer of Kafka in the same place does.
-fn was_closed(sheet: &Sheet, place: usize) -> bool {
+fn was_closed(sheet: &Sheet, index: usize) -> bool {
     let view = sheet.run.world().beside_other_brokers().view();
     let twin = (view.consumers.iter())
         .filter(|one| *one.group == *view.group.id)
-        .nth(place);
+        .nth(index);
     twin.is_none_or(|twin| super::kafka::state_of(sheet, twin) != WorkerState::Down)
 }
 
@@ -111,46 +111,46 @@ impl Deliveries<'_> {
         [Course::Level((self.exit)(place), tray), Course::Arc(tray, door, 0.0)]
     }
 
-    /// The way of a job from the broker to the consumer in that place.
-    pub(super) fn onward(&self, place: usize) -> Vec<Point> {
-        self.link(place)[0].points().collect()
+    /// The way of a job from the broker to the consumer in that index.
+    pub(super) fn onward(&self, index: usize) -> Vec<Point> {
+        self.link(index)[0].points().collect()
     }
 
     pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         let consumers = side.model.consumers().iter().take(self.workers.len());
         let mut tasks: Vec<(usize, MessageInWork)> = consumers
             .enumerate()
-            .filter_map(|(place, one)| Some((place, one.work()?)))
+            .filter_map(|(index, one)| Some((index, one.work()?)))
             .collect();
         // If two consumers have the same job, the first one keeps its tile.
         sort_by_key(&mut tasks, |(_, work)| work.since_us);
-        for (place, work) in tasks {
-            self.draw_task(sheet, row, place, &work);
+        for (index, work) in tasks {
+            self.draw_task(sheet, row, index, &work);
         }
-        for (place, worker) in self.workers.iter().enumerate() {
+        for (index, worker) in self.workers.iter().enumerate() {
             let is_live = worker.progress.is_some() && worker.state != WorkerState::Stuck;
-            let mut shapes = sheet.edge(&self.link(place), if is_live { 4.0 } else { 0.0 });
-            shapes.extend(self.draw_tray(sheet, row, side, place));
+            let mut shapes = sheet.edge(&self.link(index), if is_live { 4.0 } else { 0.0 });
+            shapes.extend(self.draw_tray(sheet, row, side, index));
             shapes.extend(worker.shapes(row));
-            row.layer(sheet, &format!("consumer-{place}"), shapes);
-            describe(sheet, side, place, worker);
+            row.layer(sheet, &format!("consumer-{index}"), shapes);
+            describe(sheet, side, index, worker);
         }
     }
 
-    fn draw_task(&self, sheet: &mut Sheet, row: &mut Row, place: usize, work: &MessageInWork) {
+    fn draw_task(&self, sheet: &mut Sheet, row: &mut Row, index: usize, work: &MessageInWork) {
         let (job, delivery) = (Job::from(&work.delivery.body), work.delivery);
-        let mut onward = self.onward(place);
+        let mut onward = self.onward(index);
         if self.limit.is_some() && delivery.count > 0 {
             // Each delivery makes the route longer, so the job goes back to the queue and comes again.
-            let door = self.workers[place].door();
+            let door = self.workers[index].door();
             onward.extend(std::iter::repeat_n(door, 2 * delivery.count.min(64) as usize));
-            onward.extend([(self.exit)(place), door]);
+            onward.extend([(self.exit)(index), door]);
         }
         let way = Way {
             entry: &(self.entry)(job),
             onward: &onward,
         };
-        let tile = row.tile(sheet, job, self.role, self.workers[place].desk(row), way);
+        let tile = row.tile(sheet, job, self.role, self.workers[index].desk(row), way);
         let tile = match self.limit.filter(|_| delivery.count > 0) {
             Some(limit) => tile.timed(1.0 - f64::from(delivery.count) / f64::from(limit)),
             None => tile,
@@ -166,19 +166,19 @@ impl Deliveries<'_> {
     }
 
     /// Adds the tiles of the prefetched jobs, and returns the tray that they stand in.
-    fn draw_tray(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, place: usize) -> Vec<Shape> {
-        let (count, door, unit) = (side.prefetched(place), self.workers[place].door(), row.unit);
+    fn draw_tray(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, index: usize) -> Vec<Shape> {
+        let (count, door, unit) = (side.prefetched(index), self.workers[index].door(), row.unit);
         if count == 0 {
             return Vec::new();
         }
         let jobs: Vec<Job> = side
             .model
-            .prefetched(place)
+            .prefetched(index)
             .take(MAX_PREFETCHED)
             .map(Job::from)
             .collect();
         let pitch = row.pitch().min((self.tray_width - 0.4 * unit) / jobs.len() as f64);
-        let (right, onward) = (door.x - 0.25 * unit, self.onward(place));
+        let (right, onward) = (door.x - 0.25 * unit, self.onward(index));
         for (ahead, job) in jobs.iter().enumerate() {
             let slot = row.slot(Point::new(right - (ahead as f64 + 0.5) * pitch, door.y));
             let rect = if is_named(sheet, job.id) {
@@ -223,9 +223,9 @@ pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
     }
 }
 
-fn describe(sheet: &mut Sheet, side: &OtherSide, place: usize, worker: &Worker) {
-    let (name, prefetched) = (side.product.name(), side.prefetched(place));
-    let mut words = format!("Consumer {} of {} {}.", place + 1, side.product.title(), worker.words());
+fn describe(sheet: &mut Sheet, side: &OtherSide, index: usize, worker: &Worker) {
+    let (name, prefetched) = (side.product.name(), side.prefetched(index));
+    let mut words = format!("Consumer {} of {} {}.", index + 1, side.product.title(), worker.words());
     if prefetched > 0 {
         words += &format!(" It has got {} in advance.", counted(prefetched, "job"));
     }
@@ -233,6 +233,6 @@ fn describe(sheet: &mut Sheet, side: &OtherSide, place: usize, worker: &Worker) 
         sheet.say(words.clone());
     }
     sheet.part_place(&format!("consumers of {name}"), worker.rect);
-    let id = format!("{name}-consumer-{}", place + 1);
+    let id = format!("{name}-consumer-{}", index + 1);
     sheet.thing(id, worker.rect, words, Click::NOTHING).value = Some(prefetched);
 }

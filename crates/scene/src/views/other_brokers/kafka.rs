@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
 
     let places = partitions.iter().enumerate();
     let lanes: Vec<Lane> = places
-        .filter_map(|(place, partition)| Lane::new(sheet, row, partition, row.lane(place, partitions.len()), right))
+        .filter_map(|(index, partition)| Lane::new(sheet, row, partition, row.lane(index, partitions.len()), right))
         .collect();
     lanes.iter().for_each(|lane| lane.draw(sheet, row));
 
@@ -77,8 +77,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         });
         consumers.truncate(MAX_LANES);
     }
-    for (place, consumer) in consumers.iter().enumerate() {
-        let card = Worker::card(row, place, consumers.len(), row.body.right());
+    for (index, consumer) in consumers.iter().enumerate() {
+        let card = Worker::card(row, index, consumers.len(), row.body.right());
         draw_consumer(sheet, row, consumer, card, &lanes);
     }
 }

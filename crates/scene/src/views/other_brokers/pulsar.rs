@@ -146,8 +146,8 @@ impl Cluster {
         }
     }
 
-    fn draw_broker(&self, sheet: &mut Sheet, row: &Row, side: &OtherSide, place: usize) {
-        let (rect, is_active, now) = (self.brokers[place], place == self.active, sheet.now);
+    fn draw_broker(&self, sheet: &mut Sheet, row: &Row, side: &OtherSide, index: usize) {
+        let (rect, is_active, now) = (self.brokers[index], index == self.active, sheet.now);
         let (crashed_us, takeover_us) = (
             side.history.crashed_us,
             self.outage.and_then(|outage| outage.takeover_us),
@@ -209,14 +209,14 @@ impl Cluster {
         if has_name {
             shapes.push(Ink::Soft.text(name.at(centre.x + size / 2.0 + 0.14 * rect.h, centre.y + 0.36 * sheet.font)));
         }
-        row.layer(sheet, &format!("broker-{place}"), shapes);
+        row.layer(sheet, &format!("broker-{index}"), shapes);
         let words = match (serves, has_died) {
             (true, _) => "This broker serves the topic.",
             (false, true) => "This broker has died.",
             (false, false) => "This broker can take the topic over.",
         };
         let click = Click::on(Target::System(SystemPart::System(side.product), None));
-        sheet.thing(format!("pulsar-broker-{}", place + 1), rect, words.to_owned(), click);
+        sheet.thing(format!("pulsar-broker-{}", index + 1), rect, words.to_owned(), click);
     }
 
     fn draw_bookkeeper(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, entry: &[Point]) {

@@ -120,10 +120,10 @@ impl Row {
         around(centre, 0.78 * self.unit, self.unit)
     }
 
-    /// The height of each of `count` lanes, and the middle of the one in that place.
-    pub(super) fn lane(&self, place: usize, count: usize) -> (f64, f64) {
+    /// The height of each of `count` lanes, and the middle of the one in that index.
+    pub(super) fn lane(&self, index: usize, count: usize) -> (f64, f64) {
         let height = self.body.h / count.max(1) as f64;
-        (height, self.body.y + (place as f64 + 0.5) * height)
+        (height, self.body.y + (index as f64 + 0.5) * height)
     }
 
     /// A tile of a job. If a job has several in one role, they keep their identity by the order of the calls. Only

@@ -47,10 +47,10 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     );
     let each = inside.h / workers.len().max(1) as f64;
     let radius = (0.42 * each).min(1.05 * unit);
-    let centre = |place: usize| {
+    let centre = |index: usize| {
         Point::new(
             inside.right() - 0.16 * inside.w - radius,
-            inside.y + (place as f64 + 0.5) * each,
+            inside.y + (index as f64 + 0.5) * each,
         )
     };
     let entry: Vec<Point> = inlet[0].points().chain([cloud.centre()]).collect();
@@ -108,32 +108,32 @@ fn draw_hidden(
     );
     let tasks: Vec<_> = side.model.consumers().iter().map(OtherConsumer::work).collect();
     let mut shapes = Vec::new();
-    for (place, work) in tasks
+    for (index, work) in tasks
         .iter()
         .take(count)
         .enumerate()
-        .filter_map(|(place, work)| Some((place, (*work)?)))
+        .filter_map(|(index, work)| Some((index, (*work)?)))
     {
         let left_us = (work.since_us + timeout_us).saturating_sub(now);
         shapes.extend(hidden_job(
             sheet,
             work.delivery.body.subject,
-            centre(place),
+            centre(index),
             radius,
             left_us,
             timeout_us,
         ));
         let words = match left_us {
-            0 => format!("The job of consumer {} is not hidden any more.", place + 1),
+            0 => format!("The job of consumer {} is not hidden any more.", index + 1),
             _ => format!(
                 "The job of consumer {} is hidden for {} more.",
-                place + 1,
+                index + 1,
                 seconds_down(left_us)
             ),
         };
-        let rect = around(centre(place), 2.0 * radius, 2.0 * radius);
+        let rect = around(centre(index), 2.0 * radius, 2.0 * radius);
         sheet
-            .thing(format!("sqs-hidden-{}", place + 1), rect, words, Click::NOTHING)
+            .thing(format!("sqs-hidden-{}", index + 1), rect, words, Click::NOTHING)
             .value = Some(left_us);
     }
     let is_held = |tag| tasks.iter().flatten().any(|work| work.delivery.tag == tag);

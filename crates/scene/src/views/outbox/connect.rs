@@ -81,13 +81,13 @@ fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
 fn passages(sheet: &Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     let is_live = model.requests.captured_us.is_some_and(|at_us| model.is_recent(at_us));
     let mut shapes = Vec::new();
-    for (place, line) in model
+    for (index, line) in model
         .lines
         .iter()
         .enumerate()
         .filter(|(_, line)| line.request.captures > 0)
     {
-        let ends = [layout.middle.x, layout.middle.right() - 2.0].map(|x| Point::new(x, layout.y(place)));
+        let ends = [layout.middle.x, layout.middle.right() - 2.0].map(|x| Point::new(x, layout.y(index)));
         let is_last = model.next.is_some() && line.lsn.map(|lsn| lsn + 1) == model.next;
         let width = if is_live && (is_last || model.is_too_fast) {
             0.45 * sheet.font

@@ -124,17 +124,17 @@ impl<'r> Model<'r> {
 
 /// The newest holes, and one of each `stride` of the newest lines.
 fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
-    let holes = (0..all.len()).rev().filter(|place| all[*place].has_hole());
+    let holes = (0..all.len()).rev().filter(|index| all[*index].has_hole());
     let mut places: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();
-    for place in (0..all.len()).rev().step_by(stride) {
-        if places.len() < most && !places.contains(&place) {
-            places.push(place);
+    for index in (0..all.len()).rev().step_by(stride) {
+        if places.len() < most && !places.contains(&index) {
+            places.push(index);
         }
     }
     let first = places.iter().copied().min().unwrap_or(0);
-    let shown = all.into_iter().enumerate().filter(|(place, _)| places.contains(place));
-    let marked = shown.map(|(place, line)| Line {
-        follows_cut: stride == 1 && place > first && !places.contains(&(place - 1)),
+    let shown = all.into_iter().enumerate().filter(|(index, _)| places.contains(index));
+    let marked = shown.map(|(index, line)| Line {
+        follows_cut: stride == 1 && index > first && !places.contains(&(index - 1)),
         ..line
     });
     marked.collect()

@@ -48,10 +48,10 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shapes = log(model, layout);
     let way = model.route(&layout.way(false));
-    for (place, line) in model.lines.iter().enumerate() {
-        let cell = layout.table_cell(place, false);
+    for (index, line) in model.lines.iter().enumerate() {
+        let cell = layout.table_cell(index, false);
         if line.follows_cut {
-            let y = layout.y(place) - layout.pitch / 2.0;
+            let y = layout.y(index) - layout.pitch / 2.0;
             let cut = PathData::lines(&[(2.0, y), (sheet.size.0 - 2.0, y)]);
             shapes.push(Ink::Soft.stroke(1.0).dashed().path(cut));
         }
@@ -62,10 +62,10 @@ pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             sheet.say(format!("The event of {} has no row.", line.name(sheet)));
         }
         if line.lsn.is_none() && (line.has_hole() || line.request.has_row && line.events > 0) {
-            shapes.extend(link(layout, place, line.has_hole()));
+            shapes.extend(link(layout, index, line.has_hole()));
         }
         if line.lsn.is_some() {
-            let event = layout.table_cell(place, true);
+            let event = layout.table_cell(index, true);
             shapes.extend(transaction(cell.union(&event), layout));
             let tile = line.tile(sheet, Place::Outbox, event).along(way.clone());
             let is_deleted = model.topic.setup().systems.deletes_outbox_rows;
@@ -113,7 +113,7 @@ fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
 
 /// A dot for each entry. The database must keep those after Connect's stored position, and they are filled.
 fn log(model: &Model, layout: &Layout) -> Vec<Shape> {
-    let entry = |(place, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(place)), line.lsn?));
+    let entry = |(index, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(index)), line.lsn?));
     let radius = (0.2 * layout.strip).max(2.5);
     let dots = model.lines.iter().enumerate().filter_map(entry).map(|(at, lsn)| {
         let fill = if lsn < model.stored { Ink::Panel } else { Ink::Text };

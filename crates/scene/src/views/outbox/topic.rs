@@ -77,18 +77,18 @@ fn group_sentence(model: &Model, group: Focus) -> String {
 
 pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut shapes = Vec::new();
-    for (place, line) in model.lines.iter().enumerate() {
-        let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, place, is_repeat));
+    for (index, line) in model.lines.iter().enumerate() {
+        let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, index, is_repeat));
         match line.gap {
             Some(Gap::NoEvent) => shapes.extend(hole(cells[0])),
             Some(Gap::Waits) => shapes.push(symbols::empty_places([cells[0]], Ink::Warn)),
             Some(Gap::NoRow) | None => {}
         }
         if line.has_hole() {
-            shapes.push(across(layout, place, sheet.size.0));
+            shapes.push(across(layout, index, sheet.size.0));
         }
         let route = match line.lsn {
-            Some(_) => model.route(&[layout.table_cell(place, true).centre()]),
+            Some(_) => model.route(&[layout.table_cell(index, true).centre()]),
             None => model.route(&layout.way(true)),
         };
         for (is_repeat, cell) in [false, true].into_iter().zip(cells).take(line.events) {
@@ -100,7 +100,7 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             });
         }
         for column in 0..model.groups.len() {
-            shapes.extend(effects(sheet, model, layout, (place, line), column));
+            shapes.extend(effects(sheet, model, layout, (index, line), column));
         }
     }
     sheet.layer("events", shapes);
@@ -154,8 +154,8 @@ pub(super) fn hole(cell: Rect) -> Vec<Shape> {
 }
 
 /// A band behind a whole line, from its row to its effects.
-fn across(layout: &Layout, place: usize, width: f64) -> Shape {
-    let band = Rect::new(1.0, layout.y(place) - layout.pitch / 2.0, width - 2.0, layout.pitch);
+fn across(layout: &Layout, index: usize, width: f64) -> Shape {
+    let band = Rect::new(1.0, layout.y(index) - layout.pitch / 2.0, width - 2.0, layout.pitch);
     Ink::Bad.fill().faded(0.14).rect(band, 6.0)
 }
 

@@ -75,7 +75,7 @@ impl WorkBand {
             receives: message.receives,
         };
         let timeout_us = config.visibility_timeout_us;
-        let held = queue.held.iter().enumerate().filter_map(|(place, message)| {
+        let held = queue.held.iter().enumerate().filter_map(|(index, message)| {
             let (worker, visible_us) = message.held?;
             let left_us = visible_us.saturating_sub(world.now());
             Some(Held {
@@ -83,7 +83,7 @@ impl WorkBand {
                 worker,
                 left_us,
                 left_percent: left_us * 100 / timeout_us.max(1),
-                stuck: is_stuck(&queue, worker, place),
+                stuck: is_stuck(&queue, worker, index),
             })
         });
         let open = queue.next.iter().chain(&queue.held);
@@ -117,10 +117,10 @@ fn tile(palette: &Palette, item: &WorkItem) -> RecordMark {
 }
 
 /// Returns whether the worker no longer has the message. A worker processes only the message that it received last.
-fn is_stuck(queue: &QueueView, worker: u8, place: usize) -> bool {
+fn is_stuck(queue: &QueueView, worker: u8, index: usize) -> bool {
     let state = queue.workers.iter().find(|view| view.node.number() == worker);
     let is_down = state.is_none_or(|view| view.state == WorkerState::Down);
-    let mut later = queue.held.iter().skip(place + 1);
+    let mut later = queue.held.iter().skip(index + 1);
     is_down || later.any(|other| other.held.is_some_and(|(other, _)| other == worker))
 }
 

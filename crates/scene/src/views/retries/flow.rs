@@ -100,8 +100,8 @@ pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &Retri
         tally,
     };
     let mut columns = vec![facts.main()];
-    for place in 0..retries.tiers.len() {
-        columns.push(facts.tier(place));
+    for index in 0..retries.tiers.len() {
+        columns.push(facts.tier(index));
     }
     if run.focus().group().application.has_dead_letters() {
         columns.push(facts.dead_letters());
@@ -111,8 +111,8 @@ pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &Retri
 
 fn topic_named(run: &Run, name: &str) -> Option<TopicId> {
     let topics = run.world().names().topics;
-    let place = topics.iter().position(|topic| **topic == *name)?;
-    u16::try_from(place).ok().map(TopicId)
+    let index = topics.iter().position(|topic| **topic == *name)?;
+    u16::try_from(index).ok().map(TopicId)
 }
 
 impl FlowFacts<'_> {
@@ -162,15 +162,15 @@ impl FlowFacts<'_> {
         Some(("oldest".to_owned(), seconds_down(self.now().saturating_sub(first_us))))
     }
 
-    fn tier(&self, place: usize) -> TopicColumn {
-        let tier = &self.retries.tiers[place];
-        let before = match place.checked_sub(1) {
+    fn tier(&self, index: usize) -> TopicColumn {
+        let tier = &self.retries.tiers[index];
+        let before = match index.checked_sub(1) {
             None => self.ways(self.original_topic()),
             Some(before) => self.ways(&self.retries.tiers[before].topic),
         };
         let arrow = Arrow {
             failed: before.sent_on,
-            words: if place == 0 { "failed" } else { "failed again" },
+            words: if index == 0 { "failed" } else { "failed again" },
             followed: before.followed,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();

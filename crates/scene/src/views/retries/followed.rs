@@ -117,16 +117,16 @@ fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
     for step in steps {
         let spot = (step.partition, step.offset);
         let known = places.iter().position(|(known, _)| *known == spot);
-        let place = known.unwrap_or_else(|| {
-            let place = RecordPlace {
+        let index = known.unwrap_or_else(|| {
+            let index = RecordPlace {
                 topic: names.topic(step.partition.topic).to_owned(),
                 spot: format!("P{} @ {}", step.partition.index, step.offset),
                 lines: Vec::new(),
             };
-            places.push((spot, place));
+            places.push((spot, index));
             places.len() - 1
         });
-        let lines = &mut places[place].1.lines;
+        let lines = &mut places[index].1.lines;
         // The next consumer may see the record before its producer gets the acknowledgement.
         let at = if step.what == JourneyWhat::Stored {
             0
@@ -135,7 +135,7 @@ fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
         };
         lines.insert(at, line(step));
     }
-    places.into_iter().map(|(_, place)| place).collect()
+    places.into_iter().map(|(_, index)| index).collect()
 }
 
 fn line(step: &JourneyStep) -> RecordEvent {

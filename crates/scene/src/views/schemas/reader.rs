@@ -104,7 +104,7 @@ fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let room = first - slots.body - layout.lane.x - layout.padding;
     let pitch = (slots.width() + 0.6 * layout.padding).min(room / (reader.waiting.len().max(2) - 1) as f64);
     let pile = reader.waiting.iter().enumerate().rev();
-    let pile = pile.map(|(place, record)| (record, first - place as f64 * pitch));
+    let pile = pile.map(|(index, record)| (record, first - index as f64 * pitch));
     let mut drawn = Vec::new();
     for (&(id, schema), edge) in pile.chain(reader.read.iter().map(|record| (record, dock))) {
         // A record that is stored twice has a tile for each.

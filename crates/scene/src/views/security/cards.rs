@@ -25,19 +25,19 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         shapes.extend(exception(sheet, application, row, places));
         sheet.layer(&application.name, shapes);
     }
-    for (place, &(acl, rect)) in places.resources.iter().enumerate() {
+    for (index, &(acl, rect)) in places.resources.iter().enumerate() {
         // The applications that need a right on it, each with that right and its road.
         let mut users: Vec<(&Application, &Acl, &Road)> = Vec::new();
         for (application, row) in applications.iter().zip(&places.rows) {
             let own = application.permissions.iter().zip(&row.roads);
-            let own = own.filter(|(_, road)| road.resource == place);
+            let own = own.filter(|(_, road)| road.resource == index);
             users.extend(own.map(|((_, right), road)| (application, &right.acl, road)));
         }
         let shapes = match acl.resource_type {
             ResourceType::Topic => topic(sheet, &acl.name, rect, &users, places),
             _ => other_resource(sheet, acl, rect, &users, places),
         };
-        sheet.layer(format!("resource-{place}"), shapes);
+        sheet.layer(format!("resource-{index}"), shapes);
     }
 }
 

@@ -113,8 +113,8 @@ impl<'w> Application<'w> {
                 &acls,
             );
         }
-        for (place, acls) in rest.chunk_by(|a, b| a.principal == b.principal).enumerate() {
-            add(format!("other clients {}", place + 1), Work::Other, Vec::new(), acls);
+        for (index, acls) in rest.chunk_by(|a, b| a.principal == b.principal).enumerate() {
+            add(format!("other clients {}", index + 1), Work::Other, Vec::new(), acls);
         }
         if all.iter().any(|one| is_marked(&one.name, &one.nodes)) {
             all.retain(|one| is_marked(&one.name, &one.nodes));

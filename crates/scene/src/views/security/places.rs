@@ -108,8 +108,8 @@ impl<'a> Places<'a> {
             let card = Rect::new(margin, y + head, side - margin, pitch * units(application));
             y = card.bottom();
             let mut roads = Vec::new();
-            for (place, (_, right)) in application.permissions.iter().enumerate() {
-                let y = card.y + card.h * (place as f64 + 0.5) / application.permissions.len() as f64;
+            for (index, (_, right)) in application.permissions.iter().enumerate() {
+                let y = card.y + card.h * (index as f64 + 0.5) / application.permissions.len() as f64;
                 let is_same =
                     |other: &Acl| (other.resource_type, &other.name) == (right.acl.resource_type, &right.acl.name);
                 let resource = resources
@@ -136,20 +136,20 @@ impl<'a> Places<'a> {
 
         // The resources share the height of all cards, in the order in which the roads cross least.
         let mut order: Vec<usize> = (0..resources.len()).collect();
-        sort_by_key(&mut order, |place| (resources[*place].1 / resources[*place].2) as usize);
+        sort_by_key(&mut order, |index| (resources[*index].1 / resources[*index].2) as usize);
         let (first, gap) = (rows[0].card.y, head.min(pitch * 0.3));
         let each = (y - first + gap) / resources.len() as f64;
         let mut resources: Vec<_> = resources.iter().map(|(acl, ..)| (*acl, Rect::default())).collect();
-        for (rank, place) in order.into_iter().enumerate() {
-            resources[place].1 = Rect::new(right, first + each * rank as f64, width - margin - right, each - gap);
+        for (rank, index) in order.into_iter().enumerate() {
+            resources[index].1 = Rect::new(right, first + each * rank as f64, width - margin - right, each - gap);
         }
         for row in &mut rows {
             // The doors of an application get the order of their resources.
             let heights: Vec<f64> = row.roads.iter().map(|road| road.door.y).collect();
             let mut order: Vec<usize> = (0..heights.len()).collect();
-            sort_by_key(&mut order, |place| resources[row.roads[*place].resource].1.y as usize);
-            for (place, y) in order.into_iter().zip(heights) {
-                let road = &mut row.roads[place];
+            sort_by_key(&mut order, |index| resources[row.roads[*index].resource].1.y as usize);
+            for (index, y) in order.into_iter().zip(heights) {
+                let road = &mut row.roads[index];
                 let rect = resources[road.resource].1;
                 (road.door.y, road.ticket.y) = (y, y - ticket.1 / 2.0);
                 road.end = Point::new(rect.x, y.clamp(rect.y + 0.2 * rect.h, rect.y + 0.8 * rect.h));

@@ -28,26 +28,26 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                 }
                 continue;
             }
-            for ((place, right), road) in application.permissions.iter().zip(&row.roads) {
+            for ((index, right), road) in application.permissions.iter().zip(&row.roads) {
                 doors.push((road.door.y, right.is_held, refuses && !right.is_held));
                 shapes.extend(ticket(right, refuses, road, places.font));
                 let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
                 let (id, words) = (
-                    format!("right-{place}-{}", application.name),
+                    format!("right-{index}-{}", application.name),
                     capitalised(&right.sentence()) + ".",
                 );
                 sheet.say(words.clone());
                 sheet.keep_clear(rect);
-                sheet.thing(id, rect, words, Click::on(Target::Right(*place)));
+                sheet.thing(id, rect, words, Click::on(Target::Right(*index)));
             }
         }
         sort_by_key(&mut doors, |door| door.0 as usize);
         let (mut stones, mut top) = (PathData::default(), wall.y);
-        for (place, (y, is_open, refuses)) in doors.into_iter().enumerate() {
+        for (index, (y, is_open, refuses)) in doors.into_iter().enumerate() {
             let rect = around(Point::new(x, y), wall.w + 4.0, places.tile * 1.8);
             stones.add_box(Rect::new(wall.x, top, wall.w, (rect.y - top).max(0.0)), 2.0);
             top = rect.bottom();
-            let shut = sheet.ease(place, gate.names()[0], if is_open { 20.0 } else { 100.0 }) / 100.0;
+            let shut = sheet.ease(index, gate.names()[0], if is_open { 20.0 } else { 100.0 }) / 100.0;
             shapes.extend(door(rect, shut, is_open, refuses));
         }
         stones.add_box(Rect::new(wall.x, top, wall.w, (wall.bottom() - top).max(0.0)), 2.0);

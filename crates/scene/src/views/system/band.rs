@@ -43,10 +43,10 @@ impl Band {
         let lowest = |bottoms: &[f64]| bottoms.iter().copied().fold(0.0, f64::max);
         let middle = lowest(&bottoms);
         band.nodes.iter_mut().for_each(|(_, _, y, _)| *y += middle);
-        for (place, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_own(edge)) {
+        for (index, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_own(edge)) {
             if let Some(passed @ [_, ..]) = bottoms.get_mut(column_of[*from] + 1..column_of[*to]) {
                 passed.fill(lowest(passed) + PASS);
-                band.passes.push((place, middle + passed[0]));
+                band.passes.push((index, middle + passed[0]));
             }
         }
         band.height = middle + lowest(&bottoms);
@@ -58,8 +58,8 @@ impl Band {
 fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
     fn follow(node: usize, way: &[usize], open: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
         let way = [way, &[node]].concat();
-        while let Some(place) = open.iter().position(|(from, _)| *from == node) {
-            let (_, to) = open.remove(place);
+        while let Some(index) = open.iter().position(|(from, _)| *from == node) {
+            let (_, to) = open.remove(index);
             if !way.contains(&to) {
                 kept.push((node, to));
                 follow(to, &way, open, kept);
@@ -144,10 +144,10 @@ mod tests {
         #[test]
         fn no_edge_to_the_right_runs_through_a_node(edges in prop::collection::vec((0..8usize, 0..8usize), 0..16)) {
             let band = band(8, &edges);
-            for (place, (from, to)) in edges.iter().enumerate() {
+            for (index, (from, to)) in edges.iter().enumerate() {
                 let (left, right) = (band.nodes[*from].1, band.nodes[*to].1);
                 prop_assert!(from == to || left != right);
-                let pass = band.passes.iter().find(|(edge, _)| *edge == place);
+                let pass = band.passes.iter().find(|(edge, _)| *edge == index);
                 for (.., y, height) in band.nodes.iter().filter(|node| left < node.1 && node.1 < right) {
                     prop_assert!(pass.is_some_and(|(_, at)| y + height < *at && *at <= band.height));
                 }

@@ -76,10 +76,10 @@ impl<'w> Graph<'w> {
     }
 
     /// The node at the end of the first way from a node. The edges of the board have no circle.
-    fn end_of(&self, place: usize) -> usize {
+    fn end_of(&self, index: usize) -> usize {
         let next = |from: &usize| self.fed_by(*from).next().map(|(to, _)| to);
-        let way = std::iter::successors(Some(place), next).take(self.nodes.len());
-        way.last().unwrap_or(place)
+        let way = std::iter::successors(Some(index), next).take(self.nodes.len());
+        way.last().unwrap_or(index)
     }
 }
 

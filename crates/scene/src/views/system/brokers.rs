@@ -42,9 +42,9 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
     let leaders: Vec<_> = partitions.filter_map(|(_, state)| state.leader).collect();
     let mut shapes = Vec::new();
-    for (place, broker) in view.brokers.iter().enumerate() {
+    for (index, broker) in view.brokers.iter().enumerate() {
         let rect = Rect::new(
-            left + place as f64 * pitch + 3.0,
+            left + index as f64 * pitch + 3.0,
             strip.y + 6.0,
             pitch - 6.0,
             strip.h - 12.0,

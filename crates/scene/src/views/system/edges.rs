@@ -50,8 +50,8 @@ pub(super) fn draw<'w>(
         let edge = own[0].edge;
         let (from, to) = graph.edges[edge];
         let id = format!("edge-{}-{}", graph.nodes[from].name, graph.nodes[to].name);
-        let width_of = |(place, strand): (usize, &Strand)| {
-            let per_s = sheet.settle(super::number_of((&id, place)), strand.per_s, 1.5 / per_rate);
+        let width_of = |(index, strand): (usize, &Strand)| {
+            let per_s = sheet.settle(super::number_of((&id, index)), strand.per_s, 1.5 / per_rate);
             let row = strand
                 .rows
                 .into_iter()
@@ -125,7 +125,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
         let drawn = |row: Option<RowOf>, card: usize| Some(ports[card].row(row?)?.of);
         // With several readers, a strand for each lane would be a thicket.
         let rows = [drawn(left.filter(|_| !is_shared), from), drawn(right, to)];
-        let place = strands
+        let index = strands
             .iter()
             .position(|strand| strand.rows == rows)
             .unwrap_or_else(|| {
@@ -138,8 +138,8 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
                 });
                 strands.len() - 1
             });
-        strands[place].passages.extend(passage);
-        strands[place].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
+        strands[index].passages.extend(passage);
+        strands[index].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
     }
     let y_of = |row: Option<RowOf>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
     let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);

@@ -116,31 +116,31 @@ impl<'w> Graph<'w> {
         graph
     }
 
-    /// The nodes that the one at that place feeds, with their places.
-    pub(super) fn fed_by(&self, place: usize) -> impl Iterator<Item = (usize, &Node<'w>)> {
-        let own = self.edges.iter().filter(move |(from, _)| *from == place);
+    /// The nodes that the one at that index feeds, with their places.
+    pub(super) fn fed_by(&self, index: usize) -> impl Iterator<Item = (usize, &Node<'w>)> {
+        let own = self.edges.iter().filter(move |(from, _)| *from == index);
         own.map(|(_, to)| (*to, &self.nodes[*to]))
     }
 
-    /// The groups and share groups that read the topic at that place.
-    pub(super) fn readers_of(&self, place: usize) -> Vec<&Node<'w>> {
+    /// The groups and share groups that read the topic at that index.
+    pub(super) fn readers_of(&self, index: usize) -> Vec<&Node<'w>> {
         let is_reader = |node: &&Node| matches!(node.part, Part::Group | Part::ShareGroup(..));
-        self.fed_by(place).map(|(_, node)| node).filter(is_reader).collect()
+        self.fed_by(index).map(|(_, node)| node).filter(is_reader).collect()
     }
 
-    /// The group whose changelog the topic at that place can be.
-    pub(super) fn writer_of(&self, place: usize) -> Option<&Node<'w>> {
-        let writers = self.edges.iter().filter(|(_, to)| *to == place);
+    /// The group whose changelog the topic at that index can be.
+    pub(super) fn writer_of(&self, index: usize) -> Option<&Node<'w>> {
+        let writers = self.edges.iter().filter(|(_, to)| *to == index);
         writers
             .map(|(from, _)| &self.nodes[*from])
-            .find(|node| matches!(node.part, Part::Group) && node.writes_first(&self.nodes[place]))
+            .find(|node| matches!(node.part, Part::Group) && node.writes_first(&self.nodes[index]))
     }
 
-    /// Whether the group at that place reads a topic that others read, too.
-    pub(super) fn shares_a_topic(&self, place: usize) -> bool {
+    /// Whether the group at that index reads a topic that others read, too.
+    pub(super) fn shares_a_topic(&self, index: usize) -> bool {
         self.edges
             .iter()
-            .any(|(from, to)| *to == place && self.readers_of(*from).len() > 1)
+            .any(|(from, to)| *to == index && self.readers_of(*from).len() > 1)
     }
 
     /// The place of a node, which is added if it is new.

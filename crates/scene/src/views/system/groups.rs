@@ -302,9 +302,9 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
 /// In a single row, each consumer is a small disc. One affected has a cross.
 fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
     let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
-    for (place, Member { look, .. }) in members.iter().enumerate() {
+    for (index, Member { look, .. }) in members.iter().enumerate() {
         let (centre, radius) = (
-            Point::new(room.x + (place as f64 + 0.5) * pitch, room.centre().y),
+            Point::new(room.x + (index as f64 + 0.5) * pitch, room.centre().y),
             0.38 * pitch,
         );
         match look.severity {

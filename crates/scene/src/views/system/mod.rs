@@ -40,8 +40,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     systems::draw_regions(sheet, &graph, &layout);
     let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let mut cards = Vec::new();
-    for (place, node) in graph.nodes.iter().enumerate() {
-        let rect = eased(sheet, &node.name, layout.nodes[place]);
+    for (index, node) in graph.nodes.iter().enumerate() {
+        let rect = eased(sheet, &node.name, layout.nodes[index]);
         let alike = graph
             .nodes
             .iter()
@@ -51,11 +51,11 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         let mut card = Card::new(sheet, node, rect, layout.max_rows, &alike);
         match &node.part {
             Part::Producers => sources::draw(&mut card),
-            Part::Topic => topics::draw_topic(&mut card, &graph.readers_of(place), graph.writer_of(place)),
+            Part::Topic => topics::draw_topic(&mut card, &graph.readers_of(index), graph.writer_of(index)),
             Part::Internal => topics::draw_internal(&mut card),
             Part::Retries => topics::draw_retries(&mut card),
             Part::DeadLetters => topics::draw_dead_letters(&mut card),
-            Part::Group => groups::draw_group(&mut card, graph.shares_a_topic(place)),
+            Part::Group => groups::draw_group(&mut card, graph.shares_a_topic(index)),
             Part::ShareGroup(_, group) => groups::draw_share_group(&mut card, group),
             Part::Sink => systems::draw_sink(&mut card),
             Part::System(system) => systems::draw_system(&mut card, *system),
@@ -69,7 +69,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     for (node, shapes) in graph.nodes.iter().zip(shapes) {
         sheet.layer(format!("part-{}", node.name), shapes);
     }
-    let id = |place: usize| format!("part-{}", graph.nodes[place].name);
+    let id = |index: usize| format!("part-{}", graph.nodes[index].name);
     let main = graph
         .edges
         .iter()

@@ -55,8 +55,8 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
     let per_record = (floor - room.y - 12.0).max(0.0) / (highest + 6.0);
     let pitch = room.w / columns.len().max(1) as f64;
     let mut words = Vec::new();
-    for (place, (subject, count, right)) in columns.into_iter().enumerate() {
-        let (x, width) = (room.x + (place as f64 + 0.16) * pitch, 0.68 * pitch);
+    for (index, (subject, count, right)) in columns.into_iter().enumerate() {
+        let (x, width) = (room.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
         let span = |from: u64, to: u64| {
             Rect::new(
                 x,

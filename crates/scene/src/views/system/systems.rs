@@ -150,7 +150,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     let head = card.body.y - card.ports.rect.y;
     card.body = Rect::new(card.body.x, side.y + head, card.body.w, (side.h - head).max(0.0));
     let lines = ((card.body.h + 3.0) / 21.0) as usize;
-    for (place, line) in Card::rows_in(
+    for (index, line) in Card::rows_in(
         Rect {
             h: 21.0 * lines as f64,
             ..card.body
@@ -160,7 +160,7 @@ fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item
     .enumerate()
     {
         let line = Rect { h: 16.0, ..line };
-        if place == 0 {
+        if index == 0 {
             card.ports.seat = Rect { w: 13.0, ..line };
         }
         if !heading.is_down {

@@ -64,7 +64,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
         walk.go_on(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
         let stops = walk.stops;
         let main = stops.iter().position(|stop| stop.waits).unwrap_or(0);
-        for (place, stop) in stops.into_iter().enumerate() {
+        for (index, stop) in stops.into_iter().enumerate() {
             let rect = seat(&ports[stop.node], stop.visit);
             let look = match graph.nodes[stop.node].part {
                 Part::DeadLetters => RecordLook::Dead,
@@ -72,8 +72,8 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                 _ => RecordLook::Plain,
             };
             let tile = sheet.tile(trail.id, stop.copy, rect).looking(look).along(stop.route);
-            sheet.record(if place == main { tile } else { tile.without_name() });
-            if place == main {
+            sheet.record(if index == main { tile } else { tile.without_name() });
+            if index == main {
                 let (subject, sequence) = (sheet.shown.palette.text(trail.id.0), trail.id.1);
                 let verb = if stop.waits { "waits in" } else { "has reached" };
                 let words = format!(

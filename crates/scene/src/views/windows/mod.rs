@@ -42,11 +42,11 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     axis.draw(sheet, &model, top + room - 2.0 * sheet.font);
     let height = room / model.rows.len() as f64;
     let eased = sheet.ease(0, "row height", height).max(height);
-    for (place, row) in model.rows.iter().enumerate() {
+    for (index, row) in model.rows.iter().enumerate() {
         // The first row shrinks, and makes room for a new one.
-        let own = if place == 0 { eased } else { height };
-        let rect = Rect::new(4.0, top + place as f64 * height, sheet.size.0 - 8.0, own);
-        row::draw(sheet, &axis, row, place, rect, model.capacity());
+        let own = if index == 0 { eased } else { height };
+        let rect = Rect::new(4.0, top + index as f64 * height, sheet.size.0 - 8.0, own);
+        row::draw(sheet, &axis, row, index, rect, model.capacity());
     }
     if model.left_out > 0 {
         sheet.say(format!("{} more stores are not drawn.", model.left_out));

@@ -41,8 +41,8 @@ impl Levels {
     }
 }
 
-/// `place` is that of the row, from 0. `capacity` is the count that fills a bucket.
-pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, rect: Rect, capacity: u64) {
+/// `index` is that of the row, from 0. `capacity` is the count that fills a bucket.
+pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, rect: Rect, capacity: u64) {
     let levels = Levels::new(rect, sheet.font);
     for window in &row.windows {
         let x = axis.start_x(window.start) + (1.0 - MOUTH) / 2.0 * axis.span;
@@ -51,12 +51,12 @@ pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, rect
             axis,
             window,
             bucket: &Bucket::new(own, capacity),
-            row: place,
+            row: index,
             sky: levels.sky,
         };
         draw_window(sheet, &delivery, row, &levels);
     }
-    draw_stream_time(sheet, axis, row, place, &levels);
+    draw_stream_time(sheet, axis, row, index, &levels);
 }
 
 fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Levels) {
@@ -149,7 +149,7 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
 }
 
 /// The marker of the stream time, and the name of the row.
-fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, levels: &Levels) {
+fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, levels: &Levels) {
     let (font, width) = (sheet.font, sheet.size.0);
     let grace = time_exact(row.grace_us);
     let title = text_at(
@@ -192,10 +192,10 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, lev
         words += &format!(" The application has dropped {}.", counted(row.late, "late record"));
     }
     sheet.say(words.clone());
-    let thing = sheet.thing(format!("store-{place}"), title.bounds(), words, Click::NOTHING);
+    let thing = sheet.thing(format!("store-{index}"), title.bounds(), words, Click::NOTHING);
     thing.value = Some(row.late);
     shapes.push(Ink::Text.text(title));
-    sheet.layer(format!("stream-time-{place}"), shapes);
+    sheet.layer(format!("stream-time-{index}"), shapes);
 }
 
 fn name(row: &Row) -> String {

@@ -17,9 +17,9 @@ fn put(request: &mut m::ProduceRequest, records: &[Record]) {
 }
 
 /// Changes bytes of the batch's header, and keeps its checksum right.
-fn patch(request: &mut m::ProduceRequest, place: usize, new: &[u8]) {
+fn patch(request: &mut m::ProduceRequest, index: usize, new: &[u8]) {
     let mut bytes = batch(&[old()]).to_vec();
-    bytes[place..place + new.len()].copy_from_slice(new);
+    bytes[index..index + new.len()].copy_from_slice(new);
     let checksum = crc32c::crc32c(&bytes[21..]);
     bytes[17..21].copy_from_slice(&checksum.to_be_bytes());
     request.topic_data[0].partition_data[0].records = Some(bytes.into());

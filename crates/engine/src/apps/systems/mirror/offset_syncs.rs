@@ -95,19 +95,19 @@ impl OffsetSyncStore {
             return;
         }
         let mut displaced = vec![std::mem::replace(&mut self.places[0], (source, copy))];
-        for place in 1..PLACES {
-            let (newer, reach) = (self.places[place - 1], 1 << (place - 1));
-            if newer.0 - self.places[place].0 <= reach {
+        for index in 1..PLACES {
+            let (newer, reach) = (self.places[index - 1], 1 << (index - 1));
+            if newer.0 - self.places[index].0 <= reach {
                 break;
             }
             // A displaced pair moves here if it is within reach, and keeps some distance from both neighbours.
-            let older = self.places.get(place + 1);
+            let older = self.places.get(index + 1);
             let fits = |pair: &&Pair| {
                 ((reach / 4).max(1)..=reach).contains(&newer.0.saturating_sub(pair.0))
                     && older.is_none_or(|older| pair.0 - older.0 >= (reach / 2).max(1))
             };
             let moved = displaced.iter().find(fits).copied().unwrap_or(newer);
-            displaced.push(std::mem::replace(&mut self.places[place], moved));
+            displaced.push(std::mem::replace(&mut self.places[index], moved));
         }
     }
 

@@ -114,19 +114,19 @@ impl OtherConsumer {
 
 impl OtherBroker {
     /// Does to a consumer what was done to the Kafka consumer in the same place.
-    pub(super) fn befall(&mut self, place: usize, fault: ConsumerFault, ctx: &mut Ctx) {
+    pub(super) fn befall(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
         let (now, usual_us) = (ctx.now(), self.processing_us);
-        let count = self.consumers.len().max(place + 1);
+        let count = self.consumers.len().max(index + 1);
         self.consumers
             .resize(count, OtherConsumer::new(usual_us, Connection::Gone));
-        let consumer = &mut self.consumers[place];
+        let consumer = &mut self.consumers[index];
         match fault {
             ConsumerFault::Start if consumer.is_up() => (consumer.frozen_us, consumer.is_stalled) = (None, false),
             ConsumerFault::Start => *consumer = OtherConsumer::new(consumer.processing_us, Connection::Wanted(now)),
-            ConsumerFault::Crash => self.kill(place, now),
+            ConsumerFault::Crash => self.kill(index, now),
             ConsumerFault::Retire => {
                 consumer.processing_us = usual_us;
-                self.kill(place, now);
+                self.kill(index, now);
             }
             ConsumerFault::Freeze(is_frozen) => consumer.frozen_us = is_frozen.then_some(now),
             ConsumerFault::Stall(is_stalled) => consumer.is_stalled = is_stalled,
@@ -156,21 +156,21 @@ impl OtherBroker {
 
     /// Opens and closes the connections whose time has come.
     pub(super) fn keep_connections(&mut self, now: Micros) {
-        for place in 0..self.consumers.len() {
+        for index in 0..self.consumers.len() {
             if self
-                .connection_deadline(&self.consumers[place])
+                .connection_deadline(&self.consumers[index])
                 .is_none_or(|at| at > now)
             {
                 continue;
             }
-            let (consumer, rules) = (&mut self.consumers[place], self.product.rules_mut());
+            let (consumer, rules) = (&mut self.consumers[index], self.product.rules_mut());
             let subscriber = Subscriber {
-                id: place,
-                name: &format!("c{}", place + 1),
+                id: index,
+                name: &format!("c{}", index + 1),
                 prefetch: self.prefetch,
             };
             consumer.connection = if consumer.frozen_us.is_some() {
-                rules.disconnect(place, now);
+                rules.disconnect(index, now);
                 Connection::Wanted(now)
             } else if rules.subscribe(subscriber, now).is_ok() {
                 Connection::Open(now)
@@ -183,12 +183,12 @@ impl OtherBroker {
     /// Gives each idle consumer its next message. They ask in turn, which matters for SQS.
     pub(super) fn start_work(&mut self, ctx: &mut Ctx) {
         let (count, now) = (self.consumers.len(), ctx.now());
-        for place in (self.turn..count).chain(0..self.turn) {
-            let consumer = &mut self.consumers[place];
+        for index in (self.turn..count).chain(0..self.turn) {
+            let consumer = &mut self.consumers[index];
             if matches!(consumer.connection, Connection::Open(_))
                 && !consumer.has_task()
                 && !consumer.is_stuck()
-                && let Some(delivery) = self.product.rules_mut().receive(place, now)
+                && let Some(delivery) = self.product.rules_mut().receive(index, now)
             {
                 let min_us = if consumer.has_failed {
                     ROUND_TRIP_US
@@ -201,15 +201,15 @@ impl OtherBroker {
                     since_us: now,
                     until_us,
                 });
-                ctx.timer(until_us, AppTimer::Processed(place as _));
-                self.turn = place + 1;
+                ctx.timer(until_us, AppTimer::Processed(index as _));
+                self.turn = index + 1;
             }
         }
     }
 
     /// Ends the task of a consumer, if its time is over. A consumer that is stuck ends it when it continues.
-    pub(super) fn finish(&mut self, place: usize, ctx: &mut AppCtx) {
-        let (consumer, now) = (&mut self.consumers[place], ctx.now());
+    pub(super) fn finish(&mut self, index: usize, ctx: &mut AppCtx) {
+        let (consumer, now) = (&mut self.consumers[index], ctx.now());
         let is_stuck = consumer.is_stuck();
         let Some(Task { delivery, .. }) = consumer.task.take_if(|task| task.until_us <= now && !is_stuck) else {
             return;
@@ -219,7 +219,7 @@ impl OtherBroker {
         consumer.has_failed = matches!(outcome, AttemptOutcome::Failed(_));
         match outcome {
             AttemptOutcome::Done => {
-                let (subject, sequence, consumer) = (item.subject, item.sequence, place as u8 + 1);
+                let (subject, sequence, consumer) = (item.subject, item.sequence, index as u8 + 1);
                 ctx.set_cause(self.returns.remove(&(subject, sequence)).unwrap_or(published));
                 ctx.record_as_cause(Fact::MessageProcessed {
                     subject,
@@ -231,16 +231,16 @@ impl OtherBroker {
                 if let Some(migration) = ctx.downstream.migration.as_mut().filter(|_| is_migrated) {
                     migration.process(MigrationSide::Queue, (subject, sequence), item.sent_us);
                 }
-                self.product.rules_mut().ack(place, delivery.tag, now);
+                self.product.rules_mut().ack(index, delivery.tag, now);
             }
-            AttemptOutcome::Failed(_) => self.product.rules_mut().nack(place, delivery.tag, now),
-            AttemptOutcome::Crash => self.kill(place, now),
+            AttemptOutcome::Failed(_) => self.product.rules_mut().nack(index, delivery.tag, now),
+            AttemptOutcome::Crash => self.kill(index, now),
         }
     }
 
-    fn kill(&mut self, place: usize, now: Micros) {
-        let consumer = &mut self.consumers[place];
+    fn kill(&mut self, index: usize, now: Micros) {
+        let consumer = &mut self.consumers[index];
         *consumer = OtherConsumer::new(consumer.processing_us, Connection::Gone);
-        self.product.rules_mut().disconnect(place, now);
+        self.product.rules_mut().disconnect(index, now);
     }
 }

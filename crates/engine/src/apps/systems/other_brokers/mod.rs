@@ -111,7 +111,7 @@ impl OtherBroker {
                 },
                 _,
             ) => self.publish(*item, ctx),
-            (Input::Command(NodeCommand::Alike(place, fault)), _) => self.befall((*place).into(), *fault, ctx),
+            (Input::Command(NodeCommand::Alike(index, fault)), _) => self.befall((*index).into(), *fault, ctx),
             (Input::Command(NodeCommand::Crash), Product::Pulsar(topic)) => {
                 ctx.record_as_cause(Fact::ProcessCrashed);
                 topic.lose_broker(now);
@@ -119,9 +119,9 @@ impl OtherBroker {
             _ => {}
         }
         self.alarm.rang(now);
-        for place in 0..self.consumers.len() {
+        for index in 0..self.consumers.len() {
             self.record_notices(ctx);
-            self.finish(place, ctx);
+            self.finish(index, ctx);
         }
         self.keep_connections(now);
         self.product.rules_mut().advance(now);
@@ -203,15 +203,15 @@ impl OtherBroker {
         &self.consumers
     }
 
-    /// How many messages the consumer in that place has.
-    pub fn held_by(&self, place: usize) -> u64 {
-        let has_task = self.consumers.get(place).is_some_and(OtherConsumer::has_task);
-        self.product.rules().buffered(place) as u64 + u64::from(has_task)
+    /// How many messages the consumer in that index has.
+    pub fn held_by(&self, index: usize) -> u64 {
+        let has_task = self.consumers.get(index).is_some_and(OtherConsumer::has_task);
+        self.product.rules().buffered(index) as u64 + u64::from(has_task)
     }
 
-    /// The messages that the consumer in that place has got in advance, the next one first.
-    pub fn prefetched(&self, place: usize) -> impl Iterator<Item = &WorkItem> {
-        self.product.rules().buffer(place).map(|(item, _)| item)
+    /// The messages that the consumer in that index has got in advance, the next one first.
+    pub fn prefetched(&self, index: usize) -> impl Iterator<Item = &WorkItem> {
+        self.product.rules().buffer(index).map(|(item, _)| item)
     }
 
     /// Delivered messages that come back by themselves, each with its tag and that time.

@@ -70,8 +70,8 @@ impl<T: Copy> SqsQueue<T> {
 
     /// A message that comes back takes its old place.
     fn show(&mut self, message: SqsMessage<T>) {
-        let place = self.ready.partition_point(|other| other.arrival < message.arrival);
-        self.ready.insert(place, message);
+        let index = self.ready.partition_point(|other| other.arrival < message.arrival);
+        self.ready.insert(index, message);
     }
 
     fn unhide(&mut self, tag: DeliveryTag) -> Option<SqsMessage<T>> {
@@ -107,7 +107,7 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
         }
         self.arrivals += 1;
         let visible_us = now + message.delay_us;
-        let place = self.delayed.partition_point(|other| other.visible_us <= visible_us);
+        let index = self.delayed.partition_point(|other| other.visible_us <= visible_us);
         let message = SqsMessage {
             body: message.body,
             group: self.is_fifo.then(|| message.key.into()),
@@ -115,7 +115,7 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
             receives: 0,
             visible_us,
         };
-        self.delayed.insert(place, message);
+        self.delayed.insert(index, message);
         self.advance(now);
     }
 

@@ -139,9 +139,9 @@ fn member_id(random: &mut Random) -> MemberId {
     let mut bits = u128::from(random.bits()) << 64 | u128::from(random.bits());
     bits = bits & !(0xf << 76) | 4 << 76; // version 4
     bits = bits & !(3 << 62) | 2 << 62; // variant 2
-    let letter = |place: u32| {
-        let six = if place < 21 {
-            bits >> (122 - 6 * place)
+    let letter = |index: u32| {
+        let six = if index < 21 {
+            bits >> (122 - 6 * index)
         } else {
             bits << 4
         };

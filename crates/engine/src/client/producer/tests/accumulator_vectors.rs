@@ -115,7 +115,7 @@ impl Replay {
 
     /// Runs the steps and returns their number.
     fn run(&mut self, steps: &[Value]) -> Result<usize, String> {
-        for (place, step) in steps.iter().enumerate() {
+        for (index, step) in steps.iter().enumerate() {
             let now = micros(&step["now"]);
             let got = match step["op"].as_str().expect("an op") {
                 "advance_ms" => continue,
@@ -136,7 +136,7 @@ impl Replay {
                 other => return Err(format!("no such step: {other}")),
             };
             if got != step["expect"] {
-                return Err(format!("step {place}: {step}\n    got {got}"));
+                return Err(format!("step {index}: {step}\n    got {got}"));
             }
         }
         Ok(steps.len())
@@ -211,8 +211,8 @@ impl Replay {
             let name = broker.0.to_string();
             let told = &step["expect"]["drained"][&name];
             let mut list = Vec::new();
-            for (place, (partition, batch)) in batches.into_iter().enumerate() {
-                list.push(self.leave(&told[place]["batch"], partition, batch));
+            for (index, (partition, batch)) in batches.into_iter().enumerate() {
+                list.push(self.leave(&told[index]["batch"], partition, batch));
             }
             drained.insert(name, list.into());
         }

@@ -124,8 +124,8 @@ impl Producer {
             }
             _ => None,
         };
-        let (place, adds) = (usize::from(group.is_some()), transactions.unadded.len());
-        let coordinator = &transactions.coordinators[place];
+        let (index, adds) = (usize::from(group.is_some()), transactions.unadded.len());
+        let coordinator = &transactions.coordinators[index];
         if coordinator.not_before() > ctx.now() {
             return transactions
                 .retry_alarm
@@ -144,7 +144,7 @@ impl Producer {
         if let Some(transactions) = &mut self.transactions {
             transactions.in_flight = correlation.map(|correlation| TransactionRequest {
                 correlation,
-                coordinator: place,
+                coordinator: index,
                 adds,
             });
         }

@@ -238,8 +238,8 @@ impl Asks {
     /// Removes the request that this response answers.
     fn answered(&mut self, from: NodeId, correlation: u32) -> Option<Ask> {
         let is_it = |ask: &Ask| ask.in_flight.is_some_and(|request| request.is(from, correlation));
-        let place = self.0.iter().position(is_it);
-        place.map(|place| self.0.remove(place))
+        let index = self.0.iter().position(is_it);
+        index.map(|index| self.0.remove(index))
     }
 
     fn next_deadline(&self) -> Option<Micros> {
@@ -274,12 +274,12 @@ impl Broker {
         };
         let (now, cause) = (ctx.now(), ctx.cause());
         let patience = self.config.session_timeout_us;
-        for place in 0..self.controller.asks.0.len() {
-            let ask = &self.controller.asks.0[place];
+        for index in 0..self.controller.asks.0.len() {
+            let ask = &self.controller.asks.0[index];
             if ask.in_flight.is_none() && ask.at <= now {
                 ctx.set_cause(ask.cause);
                 let body = ask.body.clone();
-                self.controller.asks.0[place].in_flight = Some(self.controller.request(active, body, patience, ctx));
+                self.controller.asks.0[index].in_flight = Some(self.controller.request(active, body, patience, ctx));
             }
         }
         ctx.set_cause(cause);

@@ -58,8 +58,8 @@ impl Harness {
             .filter(|(at, _)| *at <= until)
             .min_by_key(|t| t.0)
         {
-            let place = self.timers.iter().position(|t| *t == (at, timer)).unwrap();
-            self.timers.remove(place);
+            let index = self.timers.iter().position(|t| *t == (at, timer)).unwrap();
+            self.timers.remove(index);
             self.now = self.now.max(at);
             self.tell(Input::Timer(timer));
         }

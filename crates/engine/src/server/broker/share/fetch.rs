@@ -271,8 +271,8 @@ impl Broker {
 
     /// Tries parked fetches again, because the partition has new records, released ones, or another leader.
     pub(in crate::server::broker) fn complete_share_fetches(&mut self, partition: PartitionId, ctx: &mut Ctx) {
-        let mut place = 0;
-        while let Some(parked) = self.sharing.parked.get(place) {
+        let mut index = 0;
+        while let Some(parked) = self.sharing.parked.get(index) {
             let wants = |wanted: &SharePartitionRequest| wanted.fetch && wanted.partition == partition;
             let request = parked.request.clone();
             let found = if request.partitions.iter().any(wants) {
@@ -281,9 +281,9 @@ impl Broker {
                 Vec::new()
             };
             if found.is_empty() {
-                place += 1;
+                index += 1;
             } else {
-                let parked = self.sharing.parked.remove(place);
+                let parked = self.sharing.parked.remove(index);
                 self.answer_share_fetch(parked.to, found, parked.acknowledged, ctx);
             }
         }
@@ -463,7 +463,7 @@ impl Broker {
     fn record_at(&self, partition: PartitionId, offset: Offset) -> Option<Record> {
         let log = &self.replicas.get(partition)?.log;
         let entry = log.read(offset, Offset::MAX, 1, true).into_iter().next()?;
-        let place = usize::try_from(offset.checked_sub(entry.base_offset)?).ok()?;
-        entry.batch.records().get(place).copied()
+        let index = usize::try_from(offset.checked_sub(entry.base_offset)?).ok()?;
+        entry.batch.records().get(index).copied()
     }
 }

@@ -150,8 +150,8 @@ impl ConsumerGroup {
 }
 
 fn partitions_of(topic: TopicId, topics: &[(TopicId, u16)]) -> Option<u16> {
-    let place = topics.binary_search_by_key(&topic, |(topic, _)| *topic).ok()?;
-    Some(topics[place].1)
+    let index = topics.binary_search_by_key(&topic, |(topic, _)| *topic).ok()?;
+    Some(topics[index].1)
 }
 
 impl ConsumerGroup {

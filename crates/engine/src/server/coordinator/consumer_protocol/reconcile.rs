@@ -72,8 +72,8 @@ impl ConsumerGroupMember {
     }
 
     fn assign(&mut self, partition: PartitionId, since: i32) {
-        let place = self.assigned.partition_point(|own| own.partition < partition);
-        self.assigned.insert(place, Assigned { partition, since });
+        let index = self.assigned.partition_point(|own| own.partition < partition);
+        self.assigned.insert(index, Assigned { partition, since });
     }
 
     /// `updateCurrentAssignment`: removes partitions of unsubscribed topics at once, whatever the target is.

@@ -168,8 +168,8 @@ impl Replay {
     }
 
     fn topic(&self, name: &str) -> TopicId {
-        let place = self.topics.iter().position(|(topic, _)| topic == name);
-        TopicId(u16::try_from(place.expect("a topic of the case")).expect("few topics"))
+        let index = self.topics.iter().position(|(topic, _)| topic == name);
+        TopicId(u16::try_from(index.expect("a topic of the case")).expect("few topics"))
     }
 
     fn partition(&self, name: &str) -> PartitionId {

@@ -48,8 +48,8 @@ impl RollingFacts {
 
     /// A broker that was added later takes no part, and always waits.
     pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> Rolled {
-        let place = usize::from(broker.0).wrapping_sub(1);
-        self.brokers.get(place).copied().unwrap_or(Rolled::Waiting)
+        let index = usize::from(broker.0).wrapping_sub(1);
+        self.brokers.get(index).copied().unwrap_or(Rolled::Waiting)
     }
 
     /// The state whose symbol shows the version of a broker. It may have been restarted with another one since its

@@ -56,8 +56,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
     }
     track.say_what_it_does(&operators, &mut shapes, &mut labels);
     shapes.extend(labels.into_iter().map(Shape::Text));
-    for (place, at) in operators.iter().enumerate() {
-        let x = sheet.ease(("operator", place), "x", at.x);
+    for (index, at) in operators.iter().enumerate() {
+        let x = sheet.ease(("operator", index), "x", at.x);
         shapes.extend(symbols::operator(Point::new(x, at.y), track.radius));
     }
     sheet.layer("rolling", shapes);

@@ -40,10 +40,10 @@ pub(super) fn version(centre: Point, radius: f64, state: Rolled, (now_us, down_u
 }
 
 fn star(centre: Point, radius: f64) -> PathData {
-    let corner = |place: u8| {
+    let corner = |index: u8| {
         let (angle, reach) = (
-            f64::from(place) * PI / 5.0,
-            [radius, radius * 0.48][usize::from(place % 2)],
+            f64::from(index) * PI / 5.0,
+            [radius, radius * 0.48][usize::from(index % 2)],
         );
         (centre.x + reach * angle.sin(), centre.y - reach * angle.cos())
     };

@@ -323,7 +323,7 @@ impl FlowScene {
         };
         let (rect, tile) = (self.lanes[lane].rect, self.lanes[lane].tile);
         let points = match (self.typed_band(typed), y) {
-            (Some(place), _) => self.bands[place].points,
+            (Some(index), _) => self.bands[index].points,
             (None, y) => {
                 let at = |x| Point::new(x, y.unwrap_or(columns.rows.0));
                 [

@@ -47,8 +47,8 @@ impl FlowScene {
         let pad = if room.h < 36.0 { 0.0 } else { 3.0 };
         let pitch = (room.h - 2.0 * pad) / model.hash.len() as f64;
         let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
-        for (place, chain) in model.hash.iter().enumerate() {
-            let row = Rect::new(room.x + 5.0, top + pad + pitch * place as f64, room.w - 10.0, pitch);
+        for (index, chain) in model.hash.iter().enumerate() {
+            let row = Rect::new(room.x + 5.0, top + pad + pitch * index as f64, room.w - 10.0, pitch);
             right = right.max(draw_chain(chain, row.inset(1.0), form, model.has_hash_steps, &mut shapes) + 5.0);
         }
         let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);
@@ -96,15 +96,15 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &
     };
     let excess = (boxes.iter().map(|one| own_width(one) + GAP).sum::<f64>() - GAP - row.w).max(0.0);
     let (mut x, y) = (row.x, row.centre().y);
-    for (place, one) in boxes.iter().enumerate() {
-        let rect = Rect::new(x, row.y, own_width(one) - if place == 0 { excess } else { 0.0 }, row.h);
-        let is_end = place == 0 || place + 1 == boxes.len();
+    for (index, one) in boxes.iter().enumerate() {
+        let rect = Rect::new(x, row.y, own_width(one) - if index == 0 { excess } else { 0.0 }, row.h);
+        let is_end = index == 0 || index + 1 == boxes.len();
         let (step_ink, ink) = match (is_end, one.is_inner) {
             (true, _) => (Ink::OnKey, Ink::OnKey),
             (_, true) => (Ink::Faint, Ink::Soft),
             _ => (Ink::Faint, Ink::Text),
         };
-        if place > 0 {
+        if index > 0 {
             let arrow = [(x - 10.0, y - 5.0), (x - 4.0, y), (x - 10.0, y + 5.0)];
             shapes.push(Ink::Edge.fill().path(PathData::lines(&arrow)));
         }
@@ -170,9 +170,9 @@ fn width(one: &HashBox, form: Form) -> f64 {
 /// A one is a bar, and a zero is a dot. The highest bit is on the left.
 fn bit_bars(word: u32, left: f64, bottom: f64) -> PathData {
     let mut bars = PathData::default();
-    for place in 0..32 {
-        let height = if word >> (31 - place) & 1 == 1 { 8.0 } else { 1.0 };
-        let x = left + BITS / 32.0 * f64::from(place);
+    for index in 0..32 {
+        let height = if word >> (31 - index) & 1 == 1 { 8.0 } else { 1.0 };
+        let x = left + BITS / 32.0 * f64::from(index);
         bars.add_box(Rect::new(x, bottom - height, 1.7, height), 0.0);
     }
     bars

@@ -59,11 +59,11 @@ impl FlowScene {
             let width = (per_s * self.width_per_rate).min(placed.map_or(lane.h - 6.0, |placed| placed.inflow));
             // The links of a consumer lie side by side, and so do those of a lane in a share group.
             let beside = |all: Vec<bool>, height: f64| {
-                let place = all
+                let index = all
                     .iter()
                     .position(|is_this| *is_this)
-                    .map_or(0.0, |place| place as f64 - (all.len() as f64 - 1.0) / 2.0);
-                place * ((height - 14.0) / all.len().max(1) as f64).min(12.0)
+                    .map_or(0.0, |index| index as f64 - (all.len() as f64 - 1.0) / 2.0);
+                index * ((height - 14.0) / all.len().max(1) as f64).min(12.0)
             };
             let is_this = |other: &FlowLink| (other.partition, other.node) == (partition, node);
             let of_card = model

@@ -52,8 +52,8 @@ impl FlowScene {
             .iter()
             .filter(|band| self.lanes[band.lane].partition == lane.partition);
         let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
-        for (place, record) in lane.arriving.iter().enumerate().rev() {
-            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * place.min(5) as f64;
+        for (index, record) in lane.arriving.iter().enumerate().rev() {
+            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * index.min(5) as f64;
             tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
         }
         let room = (placed.room.0, front);

@@ -39,8 +39,8 @@ impl FlowScene {
 
     /// The retry topic that dead letters are sent back to. `None` if they go to the topic itself.
     pub(in crate::views::flow) fn redrive_lane(&self) -> Option<&PlacedSideLane> {
-        let place = self.model.side_lanes.iter().position(|lane| lane.takes_redrives)?;
-        self.side_lanes.get(place)
+        let index = self.model.side_lanes.iter().position(|lane| lane.takes_redrives)?;
+        self.side_lanes.get(index)
     }
 
     pub(super) fn draw_side_lanes(&mut self) {
@@ -207,12 +207,12 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
     };
     let paint = ink.stroke(if lane.entered > 0 { 2.0 } else { 1.2 });
     let mut arrows = PathData::default();
-    for (place, card) in above.iter().enumerate() {
+    for (index, card) in above.iter().enumerate() {
         let (exit, turn) = (
             Point::new(card.right(), card.centre().y),
             Point::new(rail.x, card.centre().y),
         );
-        let way = match place {
+        let way = match index {
             0 => vec![exit, turn, rail, corner, side, entrance],
             _ => vec![exit, turn, Point::new(rail.x, (turn.y + 20.0).min(rail.y))],
         };
@@ -260,7 +260,7 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
     let is_few = lane.records.len() <= SideLane::LARGE.min(((right - left) / pitch) as usize);
     let rows = (((rect.h - 6.0) / (SMALL + 2.0)) as usize).max(1);
     let (mut free, mut tiles) = (right, Vec::new());
-    for (place, (over, record)) in lane.records.iter().enumerate() {
+    for (index, (over, record)) in lane.records.iter().enumerate() {
         if is_few || record.title.is_some() {
             let wanted = if lane.tier.is_some() {
                 left + pitch + (right - left - pitch) * over
@@ -278,7 +278,7 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
                 left + (right - left - SMALL) * over,
                 subject.index() + sequence as usize,
             ),
-            _ => (right - SMALL - (SMALL + 3.0) * (place / rows) as f64, place),
+            _ => (right - SMALL - (SMALL + 3.0) * (index / rows) as f64, index),
         };
         let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
         if x >= left {

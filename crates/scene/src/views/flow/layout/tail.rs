@@ -130,9 +130,9 @@ impl FlowScene {
         let pitch = ((columns.rows.1 - columns.rows.0) / places as f64).min(84.0);
         let top = (columns.rows.0 + columns.rows.1 - pitch * places as f64) / 2.0;
         let (mut shapes, mut tiles) = (Vec::new(), Vec::new());
-        for place in 0..places {
-            let slot = Rect::new(left, top + pitch * place as f64, columns.tail.1 - left, pitch - 12.0);
-            if place > 0 {
+        for index in 0..places {
+            let slot = Rect::new(left, top + pitch * index as f64, columns.tail.1 - left, pitch - 12.0);
+            if index > 0 {
                 let mut arrow = PathData::default();
                 arrow.add_arrow(
                     Point::new(slot.centre().x, 0.0),
@@ -141,7 +141,7 @@ impl FlowScene {
                 );
                 shapes.push(Ink::Soft.stroke(1.5).path(arrow));
             }
-            let Some(record) = records.get(place) else {
+            let Some(record) = records.get(index) else {
                 shapes.push(Ink::Edge.stroke(1.0).dashed().rect(slot, 9.0));
                 continue;
             };

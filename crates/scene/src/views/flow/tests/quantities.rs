@@ -68,8 +68,8 @@ fn widths_add_up_before_and_after_a_salt() {
     for scene in [&before, &after] {
         let all: Vec<&PlacedBand> = scene.bands.iter().collect();
         assert!((width(&bands_of(scene, "ad-1")) / width(&all) - 0.6).abs() < 0.04);
-        for (place, lane) in scene.lanes.iter().enumerate() {
-            let mut own: Vec<&PlacedBand> = all.iter().copied().filter(|band| band.lane == place).collect();
+        for (index, lane) in scene.lanes.iter().enumerate() {
+            let mut own: Vec<&PlacedBand> = all.iter().copied().filter(|band| band.lane == index).collect();
             assert!((width(&own) - lane.inflow).abs() < 1e-9);
             own.sort_by(|a, b| a.points[3].y.total_cmp(&b.points[3].y));
             let mut edge = lane.rect.y;

@@ -55,17 +55,17 @@ fn ends(lane: &ChartLane) -> Vec<SpanEnd> {
     lane.bars.iter().map(|bar: &Bar| bar.end).collect()
 }
 
-/// Checks that nothing overlaps or leaves its place, and that there are no more parts than pixels.
+/// Checks that nothing overlaps or leaves its index, and that there are no more parts than pixels.
 fn check(chart: &Chart) {
     let inside = |x: f64, w: f64| x >= chart.axis.x0 - 0.01 && x + w <= chart.axis.x1 + 2.5 && w >= 0.0;
     let mut y = chart.top;
     for lane in &chart.lanes {
         assert!(lane.y >= y, "{} begins in the lane above", lane.id);
         y = lane.y + lane.h;
-        for (place, bar) in lane.bars.iter().enumerate() {
+        for (index, bar) in lane.bars.iter().enumerate() {
             assert!(inside(bar.x, bar.w), "{bar:?}");
             assert!(bar.y >= lane.y && bar.y + bar.h <= y + 0.01, "{bar:?} in {}", lane.id);
-            for other in &lane.bars[place + 1..] {
+            for other in &lane.bars[index + 1..] {
                 let apart = bar.y != other.y || bar.x + bar.w <= other.x + 0.01 || other.x + other.w <= bar.x + 0.01;
                 assert!(apart, "{bar:?} and {other:?}");
             }
@@ -81,9 +81,9 @@ fn check(chart: &Chart) {
         assert!(inside(band.x, band.w), "{band:?}");
     }
     let labels: Vec<_> = chart.bands.iter().filter_map(|band| band.label.as_ref()).collect();
-    for (place, label) in labels.iter().enumerate() {
+    for (index, label) in labels.iter().enumerate() {
         assert!(inside(label.x, label.w), "{label:?}");
-        for other in &labels[place + 1..] {
+        for other in &labels[index + 1..] {
             let apart = label.row != other.row || label.x + label.w <= other.x || other.x + other.w <= label.x;
             assert!(apart, "{label:?} and {other:?}");
             // The line of the later label goes down to its band through the rows below.

@@ -16,16 +16,16 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
     let (newest, mut said) = (log.copy.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
     let (pitch, height) = (frame.w / newest.len().max(1) as f64, frame.h - 2.9 * log.line);
-    for (number, (key, place)) in newest.into_iter().enumerate() {
+    for (number, (key, index)) in newest.into_iter().enumerate() {
         let centre = Point::new(
             frame.x + pitch * (number as f64 + 0.5),
             frame.y + 0.5 * log.line + height / 2.0,
         );
         let rect = around(centre, (0.8 * pitch).min(3.0 * height), height);
-        let Some(tile) = tile(sheet, log, place, rect) else {
+        let Some(tile) = tile(sheet, log, index, rect) else {
             continue;
         };
-        let from = Point::new(log.tile(place).centre().x, log.lane.bottom());
+        let from = Point::new(log.tile(index).centre().x, log.lane.bottom());
         let course = Course::Upright(from, Point::new(centre.x, rect.y));
         shapes.push(Ink::without_letters(tile.mark.colour).stroke(3.0).path(course.path()));
         shapes.extend(Tile { title: None, ..tile }.shapes());
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(Ink::Text.text(label.strong().middle().fit(pitch - 4.0)));
         said.push(format!(
             "{name} at offset {}",
-            log.copy.strip.columns[place].offsets.start
+            log.copy.strip.columns[index].offsets.start
         ));
     }
     sheet.layer("latest", shapes);

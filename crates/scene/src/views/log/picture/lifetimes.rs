@@ -19,14 +19,14 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             .path(PathData::lines(&[(log.lives.x, limit), (log.lives.right(), limit)])),
     ];
     let mut taken: Vec<Rect> = Vec::new();
-    for (place, lifetime) in log
+    for (index, lifetime) in log
         .copy
         .lifetimes
         .iter()
         .enumerate()
-        .filter_map(|(place, one)| Some((place, one.as_ref()?)))
+        .filter_map(|(index, one)| Some((index, one.as_ref()?)))
     {
-        let slot = log.span(place..place + 1, log.lives);
+        let slot = log.span(index..index + 1, log.lives);
         let (x, half) = (slot.centre().x, (0.2 * slot.w).min(14.0));
         let (ink, top, said) = match lifetime.beyond {
             Some(Beyond::Future) => (Ink::Bad, log.lives.y + log.line, "is in the future".to_owned()),
@@ -72,9 +72,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.keep_clear(bar);
         let words = format!(
             "The timestamp of offset {} {said}.",
-            log.copy.strip.columns[place].offsets.start
+            log.copy.strip.columns[index].offsets.start
         );
-        sheet.thing(format!("life-{}-{place}", log.id), bar, words, Click::NOTHING);
+        sheet.thing(format!("life-{}-{index}", log.id), bar, words, Click::NOTHING);
     }
     let name = text_at(
         log.lives.right(),

@@ -40,8 +40,8 @@ pub(super) struct PlacedLog<'s> {
 }
 
 impl PlacedLog<'_> {
-    pub(super) fn border(&self, place: usize) -> f64 {
-        self.borders[place.min(self.borders.len() - 1)]
+    pub(super) fn border(&self, index: usize) -> f64 {
+        self.borders[index.min(self.borders.len() - 1)]
     }
 
     /// The part of a row that lies above or below these columns.
@@ -50,8 +50,8 @@ impl PlacedLog<'_> {
         Rect::new(x, row.y, self.border(columns.end) - x, row.h)
     }
 
-    pub(super) fn tile(&self, place: usize) -> Rect {
-        let slot = self.span(place..place + 1, self.tiles);
+    pub(super) fn tile(&self, index: usize) -> Rect {
+        let slot = self.span(index..index + 1, self.tiles);
         let gap = (0.08 * slot.w).min(8.0);
         Rect::new(slot.x + gap, slot.y, slot.w - 2.0 * gap, slot.h)
     }
@@ -117,8 +117,8 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) ->
         .step_by(2)
         .map(f64::from)
         .collect::<Vec<_>>();
-    let place = fitting.partition_point(|tile| height(grown(*tile)) <= room.h);
-    let tile = place.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
+    let index = fitting.partition_point(|tile| height(grown(*tile)) <= room.h);
+    let tile = index.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
     sheet.grow_to(height(grown(tile)) + 4.0);
     let y = sheet.ease("logs", "top", room.y + 0.45 * (room.h - height(grown(tile))).max(0.0));
     let scale = grown(sheet.ease("logs", "tile", tile));
@@ -168,9 +168,9 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
         } else {
             pad
         };
-        for (place, copy) in topic.copies.iter().enumerate() {
+        for (index, copy) in topic.copies.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
-            let (policy, head) = ((has_policy && place == 0).then(|| row(line)), row(line + 0.5 * pad));
+            let (policy, head) = ((has_policy && index == 0).then(|| row(line)), row(line + 0.5 * pad));
             let lives = row(if copy.lifetimes.is_empty() {
                 0.0
             } else {

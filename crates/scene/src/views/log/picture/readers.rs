@@ -76,19 +76,19 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
         .iter()
         .any(|count| count.fault == Some(IntendedSymptom::Skipped));
     let (mut tiles, mut shapes) = (Vec::new(), Vec::new());
-    for (place, column) in log.copy.strip.columns.iter().enumerate().take(reader.reach) {
-        let side = (0.62 * way.h).min(log.tile(place).w);
+    for (index, column) in log.copy.strip.columns.iter().enumerate().take(reader.reach) {
+        let side = (0.62 * way.h).min(log.tile(index).w);
         let rect = around(
-            Point::new(log.tile(place).centre().x, way.centre().y + 0.05 * way.h),
+            Point::new(log.tile(index).centre().x, way.centre().y + 0.05 * way.h),
             side,
             side,
         );
-        if reader.got.contains(&place) {
+        if reader.got.contains(&index) {
             let plain = |tile: Tile| Tile {
                 title: None,
                 ..tile.looking(RecordLook::Plain)
             };
-            tiles.extend(tile(sheet, log, place, rect).map(plain));
+            tiles.extend(tile(sheet, log, index, rect).map(plain));
         } else if has_skipped && matches!(column.content, ColumnContent::Record { .. }) {
             shapes.extend(symbols::cross_symbol(rect.centre(), 0.45 * side, Ink::Bad));
         }

@@ -10,8 +10,8 @@ use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, symbols, text_at};
 use partitura_format::grouped;
 
 /// The tile of a column that has a record.
-pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> Option<Tile> {
-    let (copy, column) = (log.copy, &log.copy.strip.columns[place]);
+pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> Option<Tile> {
+    let (copy, column) = (log.copy, &log.copy.strip.columns[index]);
     let ColumnContent::Record {
         id,
         key,
@@ -22,11 +22,11 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> 
     else {
         return None;
     };
-    let look = match copy.outcomes[place] {
+    let look = match copy.outcomes[index] {
         _ if *is_tombstone => RecordLook::Tombstone,
         Some(Outcome::Aborted) => RecordLook::Void,
         Some(Outcome::Open | Outcome::Decided) => RecordLook::Uncommitted,
-        _ if copy.lines[1].is_some_and(|border| place >= border) => RecordLook::Uncommitted,
+        _ if copy.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
         _ => RecordLook::Plain,
     };
     // A record can be in several topics and copies, and twice in one log.
@@ -50,17 +50,17 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .iter()
         .any(|column| column.content == ColumnContent::More);
     let (mut taken, size) = (f64::MIN, (sheet.font - 1.0).min(0.8 * log.line));
-    for (place, column) in copy
+    for (index, column) in copy
         .strip
         .columns
         .iter()
         .enumerate()
         .filter(|(_, column)| !column.offsets.is_empty())
     {
-        let rect = log.tile(place);
+        let rect = log.tile(index);
         let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
-        match (&column.content, tile(sheet, log, place, rect)) {
-            _ if copy.strip.is_freed(place) && column.content != ColumnContent::More => {
+        match (&column.content, tile(sheet, log, index, rect)) {
+            _ if copy.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.push(symbols::empty_places([rect], Ink::Edge));
             }
             // The records of a busy log change their places too often to be followed.
@@ -87,7 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             taken = label.bounds().right() + 0.4 * size;
             shapes.push(Ink::Soft.text(label));
         }
-        note(sheet, log, place, rect);
+        note(sheet, log, index, rect);
     }
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer(format!("records-{}", log.id), shapes);

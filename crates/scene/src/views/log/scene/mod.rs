@@ -262,13 +262,13 @@ impl TopicFacts<'_> {
             sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
         }
         let (mut copies, mut hidden) = (Vec::new(), 0);
-        for (place, (partition, topic)) in partitions
+        for (index, (partition, topic)) in partitions
             .into_iter()
             .zip(self.world.topic_id().into_iter().cycle())
             .enumerate()
         {
             let id = topic.partition_at(partition.index);
-            if place >= PARTITIONS && self.opened.is_none_or(|(opened, _)| opened != id) {
+            if index >= PARTITIONS && self.opened.is_none_or(|(opened, _)| opened != id) {
                 hidden += 1;
                 continue;
             }

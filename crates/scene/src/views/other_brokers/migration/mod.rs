@@ -88,20 +88,20 @@ impl Board {
         }
     }
 
-    /// The middle of the column in that place of the list. A column that is out of view gets the nearest end.
-    fn x(&self, place: usize) -> f64 {
-        self.left + ((place as f64 - self.first).clamp(0.0, self.count as f64 - 1.0) + 0.5) * self.pitch
+    /// The middle of the column in that index of the list. A column that is out of view gets the nearest end.
+    fn x(&self, index: usize) -> f64 {
+        self.left + ((index as f64 - self.first).clamp(0.0, self.count as f64 - 1.0) + 0.5) * self.pitch
     }
 
-    /// The columns in view, each with its place in the list and its middle.
+    /// The columns in view, each with its index in the list and its middle.
     fn shown<'c>(&'c self, columns: &'c Columns) -> impl Iterator<Item = (usize, f64, &'c Column)> {
-        let is_shown = |place: usize| (-0.25..self.count as f64 - 0.75).contains(&(place as f64 - self.first));
+        let is_shown = |index: usize| (-0.25..self.count as f64 - 0.75).contains(&(index as f64 - self.first));
         let all = columns
             .list
             .iter()
             .enumerate()
-            .filter(move |(place, _)| is_shown(*place));
-        all.map(|(place, column)| (place, self.x(place), column))
+            .filter(move |(index, _)| is_shown(*index));
+        all.map(|(index, column)| (index, self.x(index), column))
     }
 
     fn slot(&self, x: f64, y: f64) -> Rect {

@@ -50,7 +50,7 @@ impl Layout {
 
     /// The ends of the link between two sites, on their grounds.
     pub(super) fn link(&self, from: usize, to: usize) -> (Point, Point) {
-        let [from, to] = [from, to].map(|place| self.sites[place].inset(-0.7 * self.ground));
+        let [from, to] = [from, to].map(|index| self.sites[index].inset(-0.7 * self.ground));
         (edge_towards(from, to.centre()), edge_towards(to, from.centre()))
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let at = between(on_line, middle, away / on_line.distance(middle).max(1.0));
         let label = text_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
         captions.add(Ink::Soft, (0.0, sheet.size.0), [label]);
-        let [one, other] = [one, other].map(|place| model.sites[place].rack);
+        let [one, other] = [one, other].map(|index| model.sites[index].rack);
         sheet.say(format!("The racks {one} and {other} are {latency} apart."));
     }
     for follower in 0..model.sites.len() {

@@ -53,8 +53,8 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         .iter()
         .take(MAX_WAITING)
         .enumerate()
-        .map(|(place, sample)| {
-            let (column, row) = ((place % in_row) as f64, (place / in_row) as f64);
+        .map(|(index, sample)| {
+            let (column, row) = ((index % in_row) as f64, (index / in_row) as f64);
             let centre = Point::new(
                 rect.x + (column + 0.5) * pitch,
                 rect.bottom() + (row + 0.7) * 1.15 * pitch,
@@ -88,8 +88,8 @@ fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let (font, radius) = (sheet.font, 0.8 * sheet.font);
     let text = format!("{up} of {all} controllers");
     let mut shapes = vec![Ink::Soft.text(text_at(corner.x, corner.y - 0.3 * font, font, &text).end())];
-    for (place, is_up) in are_up.into_iter().rev().enumerate() {
-        let centre = Point::new(corner.x - (1.0 + 2.4 * place as f64) * radius, corner.y - 1.9 * font);
+    for (index, is_up) in are_up.into_iter().rev().enumerate() {
+        let centre = Point::new(corner.x - (1.0 + 2.4 * index as f64) * radius, corner.y - 1.9 * font);
         shapes.extend(if is_up {
             tick_symbol(centre, radius)
         } else {

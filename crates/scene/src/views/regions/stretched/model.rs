@@ -51,8 +51,8 @@ impl<'w> Stretched<'w> {
         let row = sheet.shown.view.partitions.first()?;
         let id = world.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();
-        if let Some(place) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
-            brokers.swap(place, place.min(MAX_SITES - 1));
+        if let Some(index) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
+            brokers.swap(index, index.min(MAX_SITES - 1));
         }
         let mut flights = Vec::new();
         world.flights(&mut flights);

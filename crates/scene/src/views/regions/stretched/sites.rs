@@ -24,8 +24,8 @@ pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched
 }
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
-    for (place, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
-        let (id, leads) = (sheet.shown.view.broker_ids.of(site.broker), model.leader == Some(place));
+    for (index, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
+        let (id, leads) = (sheet.shown.view.broker_ids.of(site.broker), model.leader == Some(index));
         let mut shapes = card(rect, site.is_down, None);
         shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
         shapes.extend(lane(lane_of(rect), None));
@@ -36,8 +36,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
                     .rect(lane_of(rect), (0.25 * lane_of(rect).h).min(9.0)),
             );
         }
-        sheet.layer(format!("site-{place}"), shapes);
-        draw_records(sheet, layout, model, place);
+        sheet.layer(format!("site-{index}"), shapes);
+        draw_records(sheet, layout, model, index);
         let state = match (site.is_down, leads, site.is_in_sync) {
             (true, ..) => "is down".to_owned(),
             (_, true, _) => format!("leads P{}", model.partition),
@@ -89,17 +89,17 @@ fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset
 }
 
 /// The tiles of a copy, and those on their way to it. An offset has the same place in all copies that are up.
-fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, place: usize) {
-    let (site, lane) = (&model.sites[place], lane_of(layout.sites[place]));
+fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize) {
+    let (site, lane) = (&model.sites[index], lane_of(layout.sites[index]));
     let end = if site.is_down { site.log.end() } else { model.end() };
     let (first, pitch) = (end.saturating_sub(TILES), (lane.w - 6.0) / TILES as f64);
     let slot = |offset: Offset| {
         let x = lane.x + 3.0 + ((offset - first) as f64 + 0.5) * pitch;
         around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
     };
-    let (copy, leads) = (u16::from(site.broker.0), model.leader == Some(place));
+    let (copy, leads) = (u16::from(site.broker.0), model.leader == Some(index));
     let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MAX_PER_S;
-    let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, place));
+    let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
     let origin = link.map_or(layout.producer.centre(), |(from, _)| from);
     for (offset, id) in records_in(site.log, first..end) {
         let tile = sheet.tile(id, copy, slot(offset)).along(is_slow.then_some(origin));

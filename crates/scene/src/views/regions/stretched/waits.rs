@@ -23,8 +23,8 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     );
     let mut shapes = vec![Ink::Soft.text(title.fit(room.w))];
     let (top, height) = (room.y + 1.5 * font, (room.h - 1.5 * font) / rows as f64);
-    for (place, wait) in shown.iter().enumerate() {
-        let row = Rect::new(room.x + 4.0, top + place as f64 * height, room.w - 8.0, height);
+    for (index, wait) in shown.iter().enumerate() {
+        let row = Rect::new(room.x + 4.0, top + index as f64 * height, room.w - 8.0, height);
         shapes.extend(bar(sheet, row, wait, full_us));
     }
     sheet.layer("waits", shapes);

@@ -78,7 +78,7 @@ impl<T: Copy> PulsarTopic<T> {
             let is_drained = |owner: &usize| self.holders.get(&hash).is_none_or(|(holder, _)| holder == owner);
             let owner = self.ring.owner(hash).filter(is_drained);
             match owner.and_then(|owner| self.place_of(owner)) {
-                Some(place) if self.consumers[place].permits() > 0 => self.send(id, place),
+                Some(index) if self.consumers[index].permits() > 0 => self.send(id, index),
                 _ => self.passed.push(id),
             }
         }
@@ -102,22 +102,22 @@ impl<T: Copy> PulsarTopic<T> {
     }
 
     /// Returns how many messages it has sent.
-    fn send_up_to(&mut self, most: usize, place: usize, now: Micros) -> usize {
-        let (most, mut sent) = (most.min(self.consumers[place].permits()), 0);
+    fn send_up_to(&mut self, most: usize, index: usize, now: Micros) -> usize {
+        let (most, mut sent) = (most.min(self.consumers[index].permits()), 0);
         while sent < most
             && let Some((id, _)) = self.next_due(now)
         {
-            self.send(id, place);
+            self.send(id, index);
             sent += 1;
         }
         sent
     }
 
-    fn send(&mut self, id: MessageId, place: usize) {
+    fn send(&mut self, id: MessageId, index: usize) {
         let Some(entry) = self.ledgers.unacked.get(&id) else {
             return;
         };
-        let consumer = &mut self.consumers[place];
+        let consumer = &mut self.consumers[index];
         self.pending.insert(id, consumer.id);
         if self.subscription == PulsarSubscription::KeyShared {
             self.holders.entry(entry.hash).or_insert((consumer.id, 0)).1 += 1;

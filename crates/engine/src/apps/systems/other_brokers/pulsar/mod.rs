@@ -165,10 +165,10 @@ impl<T: Copy> PulsarTopic<T> {
 
     /// The delay of a negative acknowledgement is over. Only a shared subscription can take a single message back. With
     /// the others, the client asks for all again (`ConsumerImpl.redeliverUnacknowledgedMessages`).
-    fn redeliver(&mut self, place: usize, id: MessageId) {
-        let consumer = self.consumers[place].id;
+    fn redeliver(&mut self, index: usize, id: MessageId) {
+        let consumer = self.consumers[index].id;
         if !self.is_shared() {
-            self.consumers[place].clear_queue();
+            self.consumers[index].clear_queue();
             if self.active == Some(consumer) {
                 self.take_back(id, CONSUMER_REJECTS);
                 self.take_back_all(None, "its consumer rejects another message");
@@ -261,8 +261,8 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     }
 
     fn nack(&mut self, consumer: usize, id: DeliveryTag, now: Micros) {
-        if let Some(place) = self.place_of(consumer) {
-            self.consumers[place].nack(id, now + self.nack_delay_us);
+        if let Some(index) = self.place_of(consumer) {
+            self.consumers[index].nack(id, now + self.nack_delay_us);
         }
     }
 
@@ -272,9 +272,9 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
             // The consumer that was active keeps its receiver queue. So both may process a message.
             self.take_back_all(None, "another consumer is active now");
         }
-        for place in 0..self.consumers.len() {
-            while let Some((_, id)) = self.consumers[place].nacks.pop_front_if(|(due, _)| *due <= now) {
-                self.redeliver(place, id);
+        for index in 0..self.consumers.len() {
+            while let Some((_, id)) = self.consumers[index].nacks.pop_front_if(|(due, _)| *due <= now) {
+                self.redeliver(index, id);
             }
         }
         while let Some(&(_, id)) = self.delayed.first().filter(|(due, _)| *due <= now) {
@@ -309,13 +309,13 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     }
 
     fn buffered(&self, consumer: usize) -> usize {
-        let place = self.place_of(consumer);
-        place.map_or(0, |place| self.consumers[place].receiver_queue.len())
+        let index = self.place_of(consumer);
+        index.map_or(0, |index| self.consumers[index].receiver_queue.len())
     }
 
     fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_> {
         let places = self.place_of(consumer).into_iter();
-        let deliveries = places.flat_map(|place| &self.consumers[place].receiver_queue);
+        let deliveries = places.flat_map(|index| &self.consumers[index].receiver_queue);
         Box::new(deliveries.map(|delivery| &delivery.body))
     }
 
