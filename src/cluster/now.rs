@@ -55,7 +55,7 @@ fn finding(finding: &Finding) -> Html {
 }
 
 fn broker(broker: &BrokerReplicas, per_square: usize) -> Html {
-    // One copy affected gets a square, however many are well.
+    // One unhealthy replica gets a square, however many are well.
     let squares = broker
         .kinds()
         .into_iter()

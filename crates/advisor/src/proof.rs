@@ -1,5 +1,5 @@
 //! The runs of a risk. Each pair begins in the state of the paste. One run of it gets the cure, step by step as its
-//! commands go. Then the same symptom comes to both.
+//! commands go. Then both get the same faults.
 
 use crate::cluster::{NodeNumber, Notation, Role, Settings};
 use crate::cure::Subject;
@@ -13,7 +13,7 @@ use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
 use tiny_sort::stable::sort_by_key;
 
-/// The number of pairs. Each has another seed, and its symptom comes at another moment.
+/// The number of pairs. Each has another seed, and its faults come at another moment.
 pub const RUNS: usize = 20;
 /// Each partition fails by itself, so more of them would only take longer.
 const PARTITIONS: usize = 2;
@@ -25,7 +25,7 @@ pub struct Proof {
 }
 
 struct Pair {
-    /// As it is, and with the cure. Each is read in the present state, before the symptom, and at its end.
+    /// As it is, and with the cure. Each is read in the present state, before the faults, and at its end.
     trials: [Trial; 2],
     stage: Stage,
     task: String,
@@ -221,7 +221,7 @@ impl Verdict {
     }
 }
 
-/// The run of a case, and the replicas of each partition in it to which the symptom can come.
+/// The run of a case, and the replicas of each partition in it that a fault can hit.
 fn stage(
     report: &Report,
     example: &ClusterState,

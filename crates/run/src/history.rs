@@ -42,7 +42,7 @@ impl History {
     pub const BUCKETS: usize = 1024;
     /// The width of a bucket at first.
     pub const FIRST_WIDTH_US: Micros = 10_000;
-    /// Later marks are dropped, except symptom, which replaces another mark.
+    /// Later marks are dropped, except that of a symptom, which replaces another mark.
     pub const MARKS: usize = 200;
 
     /// The virtual time that one bucket covers. It doubles whenever the buckets are full.

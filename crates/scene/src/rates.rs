@@ -16,7 +16,7 @@ pub(crate) fn usual_rate(world: Focus) -> f64 {
     rates.max().unwrap_or(0).into()
 }
 
-/// `600/s`. It has two metrics that count, because it is a measurement.
+/// `600/s`. It has two significant digits, because it is a measurement.
 pub(crate) fn rate_text(per_s: f64) -> String {
     two_digits_rounded(per_s) + "/s"
 }

@@ -31,7 +31,7 @@ pub struct Diagnosis {
     pub topic: String,
     /// The partitions that it is about.
     pub partitions: Vec<u32>,
-    /// It, with its metrics.
+    /// The diagnosis in sentences, with its numbers.
     pub text: String,
     /// What the paste cannot tell, and what would tell it.
     pub doubt: String,

@@ -41,7 +41,7 @@ pub(super) struct GroupRun<'r> {
     indexes: Vec<u32>,
     /// What each of them gets.
     pub(super) rates: Vec<f64>,
-    /// What a consumer can process. `None` if speed is not the symptom.
+    /// What a consumer can process. `None` if speed is not the problem.
     pub(super) limit: Option<f64>,
     traffic: Traffic,
     notes: Vec<String>,

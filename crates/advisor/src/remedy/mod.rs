@@ -86,7 +86,7 @@ pub struct PlayedCure {
 pub struct CureRun {
     /// What the cure has done.
     pub effect: Effect,
-    /// The same in a sentence, with its metrics.
+    /// The same in a sentence, with its numbers.
     pub text: String,
     /// The link to both runs. It has no `#`.
     pub link: String,

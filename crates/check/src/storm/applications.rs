@@ -265,7 +265,7 @@ pub(super) fn consumers(setup: &Setup) -> u8 {
     setup.groups.iter().map(|group| group.consumers + beside(group)).sum()
 }
 
-/// Ends all symptom of applications: from then on every record can be processed.
+/// Ends all faults of applications: from then on every record can be processed.
 pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command> {
     let mut relief = Vec::new();
     let mut kills = false;

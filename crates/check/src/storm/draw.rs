@@ -16,7 +16,7 @@ use partitura_engine::wire::Acks;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 
-/// The kind of symptom that a storm prefers, so that rare faults meet often enough.
+/// The kind of fault that a storm prefers, so that rare faults meet often enough.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Theme {
     /// All kinds.

@@ -71,7 +71,7 @@ pub(super) fn fit_brokers(setup: &mut Setup) {
     }
 }
 
-/// Ends all symptom of consumers.
+/// Ends all faults of consumers.
 pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
     let mut relief = Vec::new();
     for (_, command) in faults {

@@ -45,7 +45,7 @@ use partitura_engine::wire::QuotaType;
 /// A random run: a setup, faults, and the time when the faults end.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Storm {
-    /// The preferred kind of symptom.
+    /// The preferred kind of fault.
     pub theme: Theme,
     /// The setup without commands. [`Storm::setup`] adds them.
     pub calm_setup: Setup,
@@ -125,7 +125,7 @@ impl Storm {
         setup
     }
 
-    /// Ends all symptom.
+    /// Ends all faults.
     fn relief(&self) -> Vec<Command> {
         let stop = |topic| self.calm_setup.addressed(Command::Rate(0), topic);
         let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();

@@ -25,7 +25,7 @@ const MAX_REDRIVES: u32 = 10;
 pub struct StormOutcome {
     /// The seed.
     pub seed: u64,
-    /// The preferred kind of symptom.
+    /// The preferred kind of fault.
     pub theme: Theme,
     /// The number of faults, including the commands that end one.
     pub faults: usize,

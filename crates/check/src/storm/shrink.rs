@@ -85,7 +85,7 @@ impl Search<'_> {
             }
             length = if length == 1 { 0 } else { length.div_ceil(2) };
         }
-        // Tries an earlier end of the symptom.
+        // Tries an earlier end of the faults.
         for calm in [4, 6, 8, 10, 14, 18].map(|seconds: u64| seconds * 1_000_000) {
             if calm < self.best.calm_us && self.best.faults.last().is_none_or(|(at, _)| *at < calm) {
                 let patience = self.best.until_us.saturating_sub(self.best.calm_us);

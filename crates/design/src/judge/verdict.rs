@@ -1,4 +1,4 @@
-//! The verdict on each demand, in words and metrics.
+//! The verdict on each demand, in words and numbers.
 
 use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};

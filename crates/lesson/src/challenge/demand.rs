@@ -1,4 +1,4 @@
-//! A demand of a challenge: what must hold, in metrics, and in which fault scenarios.
+//! A demand of a challenge: what must hold, in numbers, and in which fault scenarios.
 
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};

@@ -1,4 +1,4 @@
-//! Challenges: a task for a design, with a workload, demands in metrics, and the fault scenarios that test them.
+//! Challenges: a task for a design, with a workload, demands in numbers, and the fault scenarios that test them.
 //!
 //! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
 //! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge` plays

@@ -17,7 +17,7 @@ impl Playback {
         self.player.set_speed(Speed::Permille(1_000));
         let challenge = self.run().scenario().challenge.as_ref();
         if let Some(ready_us) = challenge.map(|own| own.healthy_until_us).filter(|_| self.moment() == 0) {
-            // A person has asked to watch a run with a symptom.
+            // A person has asked to watch a run with a fault.
             self.go_to(ready_us, may_play || !self.run().plan().actions.is_empty());
         }
     }

@@ -1,4 +1,4 @@
-//! The kinds of symptom, and how bad they are.
+//! The kinds of symptoms, and how bad they are.
 
 use partitura_lesson::IntendedSymptom;
 

@@ -118,7 +118,7 @@ pub struct PlacedMark {
     pub row: usize,
     /// Whether there is space for its label.
     pub labelled: bool,
-    /// The width to which its label is cut, in pixels, because later symptom needs the space.
+    /// The width to which its label is cut, in pixels, because a later symptom needs the space.
     pub label_px: Option<f64>,
 }
 
@@ -131,7 +131,7 @@ const SHORTEST_LABEL_PX: f64 = 44.0;
 pub const ROWS: usize = 2;
 
 /// Places the marks on an axis of `width` pixels: with labels if there is space, and else as symbols. Marks that would
-/// overlap share a symbol, but symptom and faults always have their own.
+/// overlap share a symbol, but symptoms and faults always have their own.
 pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
     let mut rows = Rows {
         placed: Vec::new(),
@@ -203,8 +203,8 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for symptom: another mark loses a part of its label, or its symbol. If symbols of other symptom are
-    /// in both rows, its own symbol moves to the right of them, but not its stem.
+    /// Makes space for a symptom: another mark loses a part of its label, or its symbol. If symbols of other symptom
+    /// are in both rows, its own symbol moves to the right of them, but not its stem.
     /// Returns `None` if the same symptom is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
     fn spot_for_symptom(&mut self, mark: &Mark, left: f64) -> Option<Spot> {

@@ -28,7 +28,7 @@ pub struct Bottleneck {
     pub group: usize,
     /// The kind of cause.
     pub cause: BottleneckCause,
-    /// The cause with its metrics, without a capital or a full stop:
+    /// The cause with its numbers, without a capital or a full stop:
     /// `ad-1 sends 6 000 a second to a consumer that handles 1 000`.
     pub sentence: String,
 }

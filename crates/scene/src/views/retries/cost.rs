@@ -1,4 +1,4 @@
-//! What the policy has cost in this run, in metrics, and the runs that it can be compared with.
+//! What the policy has cost in this run, in numbers, and the runs that it can be compared with.
 
 use super::standing::StandRow;
 use crate::panel::result::Trial;

@@ -237,7 +237,7 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// A running total for the description. While the run plays it has two metrics that count, so that the words of a
+    /// A running total for the description. While the run plays it has two significant digits, so that the words of a
     /// part do not change ten times a second.
     pub(super) fn total(&self, number: u64) -> u64 {
         let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));

@@ -299,7 +299,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
     }
 }
 
-/// In a single row, each consumer is a small disc. One affected has a cross.
+/// In a single row, each consumer is a small disc. One with a symptom has a cross.
 fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
     let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
     for (index, Member { look, .. }) in members.iter().enumerate() {

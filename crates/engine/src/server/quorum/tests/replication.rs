@@ -46,7 +46,7 @@ fn uncommitted_records_of_a_cut_off_leader_are_truncated() {
     assert_eq!(net.broken, None);
 }
 
-/// Raft, metric 8: an old record is not committed just because a majority has it.
+/// Raft, figure 8: an old record is not committed just because a majority has it.
 #[test]
 fn an_old_record_is_committed_only_with_one_of_the_current_epoch() {
     for seed in 0..20 {

@@ -62,7 +62,7 @@ impl FlowScene {
                 continue;
             };
             let Some(text) = label else {
-                // A thing affected stands out already, and a key has its colour.
+                // A thing with a symptom stands out already, and a key has its colour.
                 let has_symptom = match *target {
                     Target::Partition(index) | Target::Leader(index) => model.symptoms.of_partition(index).is_some(),
                     Target::Consumer(number) => model.symptoms.of_consumer(number).is_some(),
