@@ -40,8 +40,8 @@ pub struct PageLayout {
     pub(super) lesson_view: Option<ViewId>,
     /// The key whose way *Flow* and *Keys* show. Without one, *Keys* shows the hottest.
     pub key: Option<(String, KeyEncoding)>,
-    /// Whether the key is that in the field of a step, and goes with that step.
-    pub(super) is_key_led: bool,
+    /// Whether `key` came from the open step's input. If so, it is cleared when the step ends.
+    pub(super) is_key_from_step: bool,
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
     /// The copy whose files the view *Log* shows.

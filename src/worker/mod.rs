@@ -93,7 +93,7 @@ impl JobWorker {
 
     /// Finds the objections to a design. `Err` has a sentence for the visitor.
     pub async fn object(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
-        match self.run(Job::Object(design.clone())).await? {
+        match self.run(Job::FindRisks(design.clone())).await? {
             JobReply::Objections(objections) => Ok(objections),
             _ => Err(STOPPED.to_owned()),
         }

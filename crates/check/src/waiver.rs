@@ -38,7 +38,7 @@ waivers! {
     WithdrawnProposal = "withdrawn proposal",
     /// A broker leads again, and never learned of the leader in between.
     MissedLeader = "missed leader",
-    /// A broker that did not know of its successor has told a restore where a log ends, before committed records.
+    /// A stale leader answered the ListOffsets of a state restore, so the restore stopped short of committed records.
     DeposedLeader = "deposed leader",
     /// A paused broker has committed records and removed them in one step, so the checker never saw them.
     Paused = "paused",

@@ -35,8 +35,8 @@ pub enum Job {
     Trial(Trial),
     /// Plays a design in one fault scenario of its challenge. The reply is [`JobReply::Outcome`].
     Examine(SentDesign, TestRun),
-    /// Holds the rules of the advisor against a design. The reply is [`JobReply::Objections`].
-    Object(SentDesign),
+    /// Runs the advisor's risk rules on a design. The reply is [`JobReply::Objections`].
+    FindRisks(SentDesign),
     /// Plays a lesson's file. The reply is [`JobReply::Solutions`].
     Solve(String),
     /// Plays the file of a design for the challenge with that id. The reply is [`JobReply::Marks`].
@@ -170,7 +170,7 @@ impl JobRunner {
             Job::Solve(file) => Ok(JobReply::Solutions(parse_clip(file)?.solutions())),
             Job::Mark(challenge, file) => DesignMarks::new(challenge, file).map(JobReply::Marks),
             Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
-            Job::Object(design) => design.read()?.objections().map(JobReply::Objections),
+            Job::FindRisks(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
                     Some((_, examiner)) => examiner,

@@ -91,7 +91,7 @@ impl PageState {
             Some(ControlKind::Key(key)) => Some((key.clone(), KeyEncoding::Text)),
             _ => None,
         };
-        if std::mem::replace(&mut self.layout.is_key_led, key.is_some()) || key.is_some() {
+        if std::mem::replace(&mut self.layout.is_key_from_step, key.is_some()) || key.is_some() {
             self.layout.key = key;
         }
     }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// Why a run has a flaw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cause {
-    /// It, without a capital or a full stop.
+    /// The cause as a clause, for use inside a sentence.
     pub words: String,
     /// `None` if no choice of a design is known to help, as with the time that a failover takes.
     pub hint: Option<Hint>,

@@ -52,7 +52,7 @@ impl ConfigSources<'_> {
         let sharing = &setup.broker.sharing;
         match &*name {
             // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
-            "min.insync.replicas" if setup.formatted().came_with_minimum() => {
+            "min.insync.replicas" if setup.formatted().bootstraps_min_isr() => {
                 of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()));
             }
             "min.insync.replicas" => fixed = Some(setup.broker.min_insync_replicas.to_string()),

@@ -174,8 +174,9 @@ impl FeatureLevels {
         self
     }
 
-    /// Whether a cluster that was formatted with these levels has had a `min.insync.replicas` of its own from the start.
-    pub fn came_with_minimum(self) -> bool {
+    /// Whether this `metadata.version` enables ELR (KIP-966), so that a new cluster starts with a cluster-wide
+    /// `min.insync.replicas`.
+    pub fn bootstraps_min_isr(self) -> bool {
         Feature::EligibleLeaders.level_at(self.of(Feature::Metadata)) > 0
     }
 

@@ -113,8 +113,9 @@ impl Challenge {
         all.filter(move |(_, demand)| demand.fault_scenarios().contains(&fault_scenario))
     }
 
-    /// For each flaw that a demand limits in the database at that place, the highest such limit. A follow-up question
-    /// is judged by these. What a demand allows for an outage counts only with `in_outage`, and then a wait is no flaw.
+    /// Returns the most permissive limit of each kind of flaw, over all demands on the database with index `database`.
+    /// A follow-up question is judged by these. What a demand allows for an outage counts only with `in_outage`, and
+    /// then a wait is no flaw.
     #[must_use]
     pub fn laxest_limits(&self, database: usize, in_outage: bool) -> FlawLimits {
         let mut laxest = FlawLimits::new();

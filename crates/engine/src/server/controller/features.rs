@@ -121,7 +121,7 @@ impl Controller {
             *entry.name == *MINIMUM && entry.resource.starts_with(ALL_BROKERS) && *entry.resource != *ALL_BROKERS
         });
         let mut changes: Vec<_> = of_brokers.map(|entry| (entry.resource.clone(), None)).collect();
-        if self.image.configs.min_insync_replicas().is_none() && !self.config.formatted.came_with_minimum() {
+        if self.image.configs.min_insync_replicas().is_none() && !self.config.formatted.bootstraps_min_isr() {
             let minimum = self.config.own_min_insync_replicas;
             ctx.record(Fact::MinimumTakenOver { minimum });
             changes.push((ALL_BROKERS.into(), Some(minimum.to_string().into())));

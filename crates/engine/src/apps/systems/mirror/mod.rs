@@ -36,7 +36,7 @@ pub struct Mirror {
 #[derive(Debug, Clone)]
 pub(crate) struct MirrorStart {
     pub(crate) partitions: u16,
-    /// That of the copy.
+    /// The replication factor of the remote topic.
     pub(crate) replication_factor: u8,
     pub(crate) group: GroupId,
     /// Whether the group counts as older than MirrorMaker. If not, a refresh of the groups must find it.

@@ -36,7 +36,8 @@ impl Broker {
         session.map_or(Login::ANONYMOUS, |session| &session.login.user)
     }
 
-    /// Returns what may be done of a request. `None` if the request is refused, and so is finished.
+    /// Authenticates the client and authorizes the request. Returns the request without its denied parts, or `None` if
+    /// nothing is left to handle.
     #[cold]
     #[inline(never)]
     pub(super) fn admitted(

@@ -1,6 +1,7 @@
 //! The topics and groups of real clients join the setup while there is room, so that the page can show them.
 //!
-//! **Invariant:** this gives them sums and nothing else. No simulated client starts, and no broker learns of it.
+//! **Invariant:** registering a topic or a group only allocates its metrics. No simulated client starts, and no broker
+//! learns of it.
 
 use crate::base::{KeyId, TopicId};
 use crate::server::coordinator::is_internal_topic;
