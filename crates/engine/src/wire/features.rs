@@ -45,6 +45,23 @@ pub const METADATA_VERSIONS: &str = "3.3-IV3, 3.4-IV0, 3.5-IV0, 3.5-IV1, 3.5-IV2
     4.2-IV0, 4.2-IV1, 4.3-IV0, 4.4-IV0, 4.4-IV1, 4.4-IV2, 4.5-IV0";
 const OLDEST_METADATA: u8 = 7;
 
+/// Levels of `metadata.version`, named as in Kafka's `MetadataVersion`.
+pub(crate) mod metadata_version {
+    pub(crate) const IBP_3_7_IV2: u8 = 17;
+    pub(crate) const IBP_3_9_IV0: u8 = 21;
+    pub(crate) const IBP_4_0_IV0: u8 = 22;
+    pub(crate) const IBP_4_0_IV1: u8 = 23;
+    pub(crate) const IBP_4_0_IV2: u8 = 24;
+    pub(crate) const IBP_4_0_IV3: u8 = 25;
+    pub(crate) const IBP_4_1_IV0: u8 = 26;
+    pub(crate) const IBP_4_2_IV0: u8 = 28;
+    pub(crate) const IBP_4_2_IV1: u8 = 29;
+    pub(crate) const IBP_4_3_IV0: u8 = 30;
+    pub(crate) const IBP_4_4_IV0: u8 = 31;
+    pub(crate) const IBP_4_4_IV1: u8 = 32;
+    pub(crate) const IBP_4_4_IV2: u8 = 33;
+}
+
 /// A config of topics that 3.9 has. Later versions ignore it without a word.
 pub(crate) const REMOVED_TIMESTAMP_LIMIT: &str = "message.timestamp.difference.max.ms";
 
@@ -72,19 +89,19 @@ impl Feature {
     pub const fn level_at(self, metadata: u8) -> u8 {
         match (self, metadata) {
             (Self::Metadata, _) => metadata,
-            (Self::Transaction, 24..) | (Self::Share, 31..) => 2,
-            (Self::Kraft, 21..)
-            | (Self::Group, 22..)
-            | (Self::EligibleLeaders, 26..)
-            | (Self::Share, 28..)
-            | (Self::Streams, 29..) => 1,
+            (Self::Transaction, metadata_version::IBP_4_0_IV2..) | (Self::Share, metadata_version::IBP_4_4_IV0..) => 2,
+            (Self::Kraft, metadata_version::IBP_3_9_IV0..)
+            | (Self::Group, metadata_version::IBP_4_0_IV0..)
+            | (Self::EligibleLeaders, metadata_version::IBP_4_1_IV0..)
+            | (Self::Share, metadata_version::IBP_4_2_IV0..)
+            | (Self::Streams, metadata_version::IBP_4_2_IV1..) => 1,
             _ => 0,
         }
     }
 
     /// The level of `metadata.version` that a level needs (`kafka-features feature-dependencies`).
     pub fn needs(self, level: u8) -> Option<u8> {
-        (self == Self::EligibleLeaders && level > 0).then_some(23)
+        (self == Self::EligibleLeaders && level > 0).then_some(metadata_version::IBP_4_0_IV1)
     }
 }
 
@@ -92,9 +109,9 @@ impl KafkaVersion {
     /// The highest level of `metadata.version` that it knows.
     pub const fn metadata_level(self) -> u8 {
         match self {
-            Self::V3_9 => 21,
-            Self::V4_0 => 25,
-            Self::V4_4 => 33,
+            Self::V3_9 => metadata_version::IBP_3_9_IV0,
+            Self::V4_0 => metadata_version::IBP_4_0_IV3,
+            Self::V4_4 => metadata_version::IBP_4_4_IV2,
         }
     }
 

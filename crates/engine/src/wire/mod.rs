@@ -49,6 +49,7 @@ pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STA
 pub(crate) use error_response::RefusedPartition;
 pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
 pub(crate) use features::REMOVED_TIMESTAMP_LIMIT;
+pub(crate) use features::metadata_version;
 pub use features::{
     Feature, FeatureLevels, FeatureRefusal, FeatureUpdate, KafkaVersion, METADATA_VERSIONS, UpgradeType,
     metadata_level, metadata_name,

@@ -5,14 +5,15 @@ use super::configs::MINIMUM;
 use crate::base::{ErrorCode, NodeId};
 use crate::node::Ctx;
 use crate::trace::Fact;
+use crate::wire::metadata_version::{IBP_3_7_IV2, IBP_4_0_IV1, IBP_4_3_IV0, IBP_4_4_IV1, IBP_4_4_IV2};
 use crate::wire::{
     ALL_BROKERS, ConfigEntry, Feature, FeatureLevels, FeatureRefusal, FeatureUpdate, KafkaVersion, MetadataRecord,
     UpgradeType,
 };
 
-/// The levels of `metadata.version` that change the records of the log, so that there is no way back. Those from 19 on
+/// The levels of `metadata.version` that change the records of the log, so that there is no way back. Those after 3.7
 /// are measured.
-const ONE_WAY: [u8; 5] = [17, 23, 30, 32, 33];
+const ONE_WAY: [u8; 5] = [IBP_3_7_IV2, IBP_4_0_IV1, IBP_4_3_IV0, IBP_4_4_IV1, IBP_4_4_IV2];
 
 impl Controller {
     /// The finalized levels.
@@ -63,19 +64,26 @@ impl Controller {
             return Err(FeatureRefusal::Unsupported(node, version));
         }
         let now = self.features().seen_by(self.version(), feature);
+        let is_upgrade = update.kind == UpgradeType::Upgrade;
+        if level < now && is_upgrade {
+            return Err(FeatureRefusal::IsLower);
+        }
+        if level > now && !is_upgrade {
+            return Err(FeatureRefusal::IsHigher);
+        }
+        if feature == Feature::Kraft && level < now && self.version() != KafkaVersion::V3_9 {
+            return Err(FeatureRefusal::IsFinal);
+        }
+        if feature == Feature::Metadata && ONE_WAY.iter().any(|step| level < *step && *step <= now) {
+            return Err(FeatureRefusal::LosesMetadata(now));
+        }
+        // The same update may raise `metadata.version`.
         let metadata = update.levels.iter().rfind(|(named, _)| *named == Feature::Metadata);
         let metadata = metadata.map_or(self.features().of(Feature::Metadata), |(_, level)| *level);
-        let is_upgrade = update.kind == UpgradeType::Upgrade;
-        Err(match (feature, feature.needs(level)) {
-            _ if level < now && is_upgrade => FeatureRefusal::IsLower,
-            _ if level > now && !is_upgrade => FeatureRefusal::IsHigher,
-            (Feature::Kraft, _) if level < now && self.version() != KafkaVersion::V3_9 => FeatureRefusal::IsFinal,
-            (Feature::Metadata, _) if ONE_WAY.iter().any(|step| level < *step && *step <= now) => {
-                FeatureRefusal::LosesMetadata(now)
-            }
-            (_, Some(needed)) if metadata < needed => FeatureRefusal::Needs(needed),
-            _ => return Ok(()),
-        })
+        match feature.needs(level) {
+            Some(needed) if metadata < needed => Err(FeatureRefusal::Needs(needed)),
+            _ => Ok(()),
+        }
     }
 
     /// Sets the levels, in one record.
