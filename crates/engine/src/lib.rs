@@ -2,8 +2,57 @@
 //! virtual time. It reads no clock, opens no socket, starts no thread and knows no browser: the same setup and seed
 //! give the same trace everywhere.
 //!
-//! Make a [`setup::Setup`], start a [`sim::World`] from it, and read the results with [`observe`].
-//! `ARCHITECTURE.md` shows the modules and where to make a change.
+//! # A run in four steps
+//!
+//! 1. **Build a world.** A [`Setup`](setup::Setup) describes the cluster, its topics and its clients. Change it with
+//!    the settings of Kafka, and [`validate`](setup::validate) it. [`World::new`](sim::World::new) starts all nodes.
+//! 2. **Drive it.** [`World::run_until`](sim::World::run_until) handles all inputs up to a moment of virtual time, in
+//!    microseconds. [`World::step`](sim::World::step) handles one. Nothing happens between two calls.
+//! 3. **Inject a fault.** A [`Command`](sim::Command) crashes a process, cuts a link or changes a setting.
+//!    [`World::command`](sim::World::command) applies one now, and [`World::schedule`](sim::World::schedule) later.
+//!    [`parse_action`](setup::parse_action) reads one in the syntax of scenario files.
+//! 4. **Read the result.** A [`Focus`](sim::Focus) is one topic with one group that reads it. It gives snapshots, and
+//!    the value of each [`Measure`](observe::Measure). [`World::trace`](sim::World::trace) has the events, each with
+//!    its cause.
+//!
+//! In this example the leader of a partition crashes. The controller fences it and elects a replica from the ISR, so
+//! no acknowledged record is lost.
+//!
+//! ```
+//! use partitura_engine::observe::Measure;
+//! use partitura_engine::setup::{Setting, Setup, parse_action, validate};
+//! use partitura_engine::sim::World;
+//!
+//! const SECOND: u64 = 1_000_000;
+//!
+//! let seed = 7;
+//! let mut setup = Setup::new(seed, "orders");
+//! for (setting, value) in [
+//!     (Setting::OWN_KEYS, "anna,ben,cleo"),
+//!     (Setting::RATE, "20"),
+//!     (Setting::ACKS, "all"),
+//!     (Setting::MIN_INSYNC_REPLICAS, "2"),
+//! ] {
+//!     setting.apply(value, &mut setup).unwrap();
+//! }
+//! validate(&setup).unwrap();
+//!
+//! let mut world = World::new(&setup);
+//! world.run_until(5 * SECOND);
+//! let leader = |world: &World| world.first().view().partitions[0].leader.unwrap();
+//! let old_leader = leader(&world);
+//!
+//! world.command(&parse_action(&format!("crash:{old_leader}")).unwrap());
+//! world.run_until(30 * SECOND);
+//!
+//! assert_ne!(leader(&world), old_leader);
+//! let read = |measure: &Measure| measure.read(world.first(), None, None);
+//! assert!(read(Measure::ACKNOWLEDGED) > 400);
+//! assert_eq!(read(Measure::LOST), 0);
+//! ```
+//!
+//! A [`World`](sim::World) is `Clone`, and a clone runs on by itself. That is how the page goes back in time.
+//! `ARCHITECTURE.md` shows the modules, and where to make a change.
 //!
 //! **Invariant:** the engine exports only what another crate names. The `pub use` lines in the `mod.rs` of each module
 //! below are its list. All else is `pub(crate)` at most, so the compiler finds what nobody uses.
