@@ -17,6 +17,8 @@ mod mutants;
 mod node;
 mod part;
 mod picture;
+#[cfg(test)]
+mod retired_words;
 mod run;
 mod rust;
 mod serve;

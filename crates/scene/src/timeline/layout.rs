@@ -203,7 +203,7 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for a symptom: another mark loses a part of its label, or its symbol. If symbols of other symptom
+    /// Makes space for a symptom: another mark loses a part of its label, or its symbol. If symbols of other symptoms
     /// are in both rows, its own symbol moves to the right of them, but not its stem.
     /// Returns `None` if the same symptom is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
