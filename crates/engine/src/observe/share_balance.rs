@@ -56,7 +56,7 @@ impl Focus<'_> {
                 }
             }
         }
-        unprocessed.sort_unstable();
+        tiny_sort::stable::sort_by_key(&mut unprocessed, |(class, ..)| *class);
         let mut counted = RecordSet::default();
         for (class, subject, sequence) in unprocessed {
             if !counted.insert(subject, sequence) {

@@ -75,7 +75,7 @@ impl WorkQueue {
             } => match (message, from) {
                 (WorkMessage::Put(item), _) => self.put(item, ctx),
                 (WorkMessage::Receive { incarnation }, NodeId::Worker(worker)) => {
-                    self.receive(worker, incarnation, ctx)
+                    self.receive(worker, incarnation, ctx);
                 }
                 (
                     WorkMessage::Acknowledge {
