@@ -186,7 +186,7 @@ pub async fn file_bytes(path: &str) -> Option<Vec<u8>> {
     response.binary().await.ok()
 }
 
-/// The same as text.
+/// A file of the site as text; `None` if it did not arrive, or is no UTF-8.
 pub async fn file_text(path: &str) -> Option<String> {
     String::from_utf8(file_bytes(path).await?).ok()
 }

@@ -23,7 +23,8 @@ use yew::platform::spawn_local;
 
 /// Time that the run may take in each frame, in milliseconds.
 const BUDGET_MS: f64 = 6.0;
-/// The same while it runs ahead to a moment. The page still answers a click within 100 ms.
+/// Time that the run may take in each frame while it seeks, in milliseconds. The page still answers a click within 100
+/// ms.
 const SEEKING_BUDGET_MS: f64 = 90.0;
 /// How long frames continue after a change, so that a picture can move to its new layout.
 const AWAKE_MS: f64 = 700.0;

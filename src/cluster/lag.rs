@@ -14,7 +14,7 @@ use yewdux::use_dispatch;
 #[derive(PartialEq, Properties)]
 pub struct LagProps {
     pub report: SharedReport,
-    /// That of the diagnoses whose runs are over.
+    /// The advice for the diagnoses whose runs are over.
     pub advice: Rc<Vec<Advice>>,
     pub on_leave: Callback<()>,
 }

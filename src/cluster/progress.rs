@@ -12,9 +12,9 @@ use yewdux::use_dispatch;
 /// How far the runs of a report are.
 #[derive(Clone, Default, PartialEq)]
 pub struct Progress {
-    /// That of the first diagnoses.
+    /// The advice for the diagnoses that are played so far.
     pub advice: Rc<Vec<Advice>>,
-    /// Those of the first risks.
+    /// The verdicts on the risks that are played so far.
     pub verdicts: Rc<Vec<Verdict>>,
     /// The runs of the next risk that are over.
     pub runs: usize,

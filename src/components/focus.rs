@@ -11,7 +11,7 @@ pub fn focus_stage() {
     }
 }
 
-/// The same, if the element that had the focus is gone.
+/// Moves the focus to the open view, if the element that had the focus is gone.
 pub fn recover_focus() {
     if document().active_element() == document().body().map(Into::into) {
         focus_stage();

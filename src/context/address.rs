@@ -110,7 +110,7 @@ pub(super) fn live() -> Playback {
     live::playback(&built_in(live::LESSON), prefers_stillness()).expect("invariant start-page-plays: a test plays it")
 }
 
-/// That lesson, unchanged. Its file must be loaded.
+/// The playback of a lesson, unchanged. The lesson's file must be loaded.
 pub(super) fn plain(id: &str) -> Playback {
     let plan = Plan::new(Rc::new(built_in(id)));
     Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))

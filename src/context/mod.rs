@@ -145,7 +145,7 @@ impl RunContext {
         self.change(|page| page.execute(intent));
     }
 
-    /// That side as its picture shows it. The right side is the left one unless two runs are compared.
+    /// One side's run as its picture shows it. The right side is the left one unless two runs are compared.
     pub fn shown(&self, side: Side) -> Rc<ShownRun> {
         let revision = Some(self.0.revisions.get().at(Pace::Picture(side)));
         let (made_at, shown) = &mut self.0.shown.borrow_mut()[side as usize];

@@ -4,7 +4,7 @@ use crate::cluster::{Client, ClientLibrary, Role, Settings, ValueOrigin};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::setup::{ScopedSetting, Setting, SettingKind, Setup, apply_all, problems};
 
-/// That Kafka's Java client does not start with these settings, and why, as it follows *The producer*. `None` if it
+/// Why Kafka's Java client does not start with these settings, as a clause that follows *The producer*. `None` if it
 /// starts, or if that is not certain.
 pub(crate) fn refusal(client: &Client) -> Option<String> {
     let settings = &client.settings;

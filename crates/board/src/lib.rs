@@ -79,7 +79,7 @@ pub struct BoardPart {
 /// The parts of a design, and their connections.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Board {
-    /// Those in the run come first, in the order of the setup.
+    /// The parts of the design. Those in the run come first, in the order of the setup.
     pub parts: Vec<BoardPart>,
     /// Each in the direction of its records.
     pub connections: Vec<Connection>,
@@ -274,7 +274,7 @@ impl Board {
         PartId::new(kind, self.free_name(usual))
     }
 
-    /// That name, or the first one with a number behind it that no part has.
+    /// Returns `usual`, or else `usual` with the first number that gives a name that no part has.
     fn free_name(&self, usual: &str) -> String {
         let (mut name, mut number) = (usual.to_owned(), 1);
         while self.parts.iter().any(|part| part.id.name == name) {

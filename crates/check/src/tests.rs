@@ -199,7 +199,7 @@ impl Patient {
         invariant.check(&moment).err().map(|broken| broken.message)
     }
 
-    /// The same for a rule about the group.
+    /// The violation that an invariant about the group finds when it sees all events at once.
     pub(super) fn finding_of_group(&self, rule: &mut dyn GroupInvariant) -> Option<String> {
         self.finding(&mut |moment: &Moment| rule.check(moment, moment.world.first()))
     }

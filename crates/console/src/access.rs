@@ -162,7 +162,7 @@ impl Call<'_> {
         Err(Thrown { message, ..usual })
     }
 
-    /// The same as the result of a `KafkaFuture`.
+    /// Authorizes a call of the admin client. A denial is thrown as the result of a `KafkaFuture`.
     pub(crate) fn need_permission(&self, api: AdminApi, name: &str) -> Outcome {
         Ok(self.authorize(api, name).map_err(Thrown::in_future)?)
     }

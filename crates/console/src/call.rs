@@ -153,7 +153,8 @@ impl Call<'_> {
         }
     }
 
-    /// The same for a list of servers. `first_port` is that of the first broker, or of the first controller.
+    /// Finds the first server of a list that runs. `first_port` is the port of the first broker, or of the first
+    /// controller.
     pub(crate) fn connect_to(&mut self, servers: &str, first_port: u32, client: &str, failure: &str) -> Outcome {
         let fail = |message: &str| Thrown::config(message).inside(&Thrown::kafka("").class, Some(failure));
         let mut brokers = Vec::new();
@@ -291,7 +292,7 @@ impl Call<'_> {
         self.try_act(&Command::Admin { call, resource, value })
     }
 
-    /// The same, and throws Kafka's error.
+    /// Makes a call of Kafka's admin client, and throws Kafka's error.
     pub(crate) fn admin(&mut self, call: AdminCall, resource: &str, value: Fields) -> Outcome {
         self.try_admin(call, resource, value)?
             .map_err(|error| Thrown::from_error(error).in_future().into())

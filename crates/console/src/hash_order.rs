@@ -42,13 +42,13 @@ pub(crate) fn names_by_hash(names: &mut [String]) {
     sort_by_key(names, |name| bucket(java_hash(name), entries, 16));
 }
 
-/// The same for a map that was made for that many entries, as the result of `describeTopics` is.
+/// Sorts topics in the order of a `HashMap` that was sized for that many entries, as the result of `describeTopics` is.
 pub(crate) fn topics_by_hash(names: &mut [String]) {
     let entries = names.len();
     sort_by_key(names, |name| bucket(java_hash(name), entries, 1));
 }
 
-/// The same for partitions.
+/// Sorts partitions as a `HashMap` with these keys returns them.
 pub(crate) fn partitions_by_hash(partitions: &mut [TopicPartition]) {
     let entries = partitions.len();
     sort_by_key(partitions, |partition| bucket(partition.hash(), entries, 16));

@@ -74,7 +74,7 @@ impl Options {
         self.0.iter().any(|(given, _)| *given == name)
     }
 
-    /// Those of these names, with spaces between them, that were given.
+    /// Returns the options that were given, out of `names`, which are separated by spaces.
     pub(crate) fn among<'n>(&self, names: &'n str) -> Vec<&'n str> {
         names.split(' ').filter(|name| self.has(name)).collect()
     }
@@ -94,12 +94,12 @@ impl Options {
         Ok(values.pop())
     }
 
-    /// The same, and empty if it is missing.
+    /// The value of an option that may be given once; empty if it is missing.
     pub(crate) fn text(&self, name: &str) -> Outcome<String> {
         Ok(self.value(name)?.unwrap_or_default())
     }
 
-    /// The same as a Java `long`.
+    /// The value of an option that may be given once, as a Java `long`.
     pub(crate) fn number(&self, name: &str) -> Outcome<Option<i64>> {
         let Some(text) = self.value(name)? else { return Ok(None) };
         text.parse().map(Some).map_err(|_| {

@@ -122,7 +122,8 @@ impl Thrown {
         Self::api(&name, message)
     }
 
-    /// The same as the cause of another exception. Without a message, that has the first line of this one.
+    /// Wraps this exception as the cause of another one. Without a message, the outer one has the first line of this
+    /// one.
     #[must_use]
     pub(crate) fn inside(self, class: &str, message: Option<&str>) -> Self {
         let line = self.to_string();
@@ -131,13 +132,13 @@ impl Thrown {
         outer
     }
 
-    /// The same as the result of a `KafkaFuture`.
+    /// Wraps this exception in an `ExecutionException`, as a `KafkaFuture` does.
     #[must_use]
     pub(crate) fn in_future(self) -> Self {
         self.inside("java.util.concurrent.ExecutionException", None)
     }
 
-    /// The same as the cause of a `RuntimeException`.
+    /// Wraps this exception in a `RuntimeException`.
     #[must_use]
     pub(crate) fn in_runtime(self) -> Self {
         self.inside("java.lang.RuntimeException", None)

@@ -15,7 +15,7 @@ use std::path::Path;
 
 const SECOND: Micros = 1_000_000;
 
-/// The same parts with little work and short waits. Some records fail, pass each retry, and are sent back.
+/// Returns the design with little work and short waits. Some records fail, pass each retry topic, and are redriven.
 fn exercise(design: &Setup) -> Setup {
     let mut setup = design.clone();
     setup.broker.is_secured = true;

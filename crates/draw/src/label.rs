@@ -136,7 +136,7 @@ impl Label {
         self.fit_among(width, &[])
     }
 
-    /// The same for a name. It keeps the part in which it differs from the others.
+    /// Cuts a name to the width. The name keeps the part in which it differs from the others.
     pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
         let space = (width / self.size / self.em()).floor().max(0.0);
         if space < 1.0 {

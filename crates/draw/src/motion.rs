@@ -88,7 +88,7 @@ impl Motion {
         self.ease_from(part, name, to, to)
     }
 
-    /// The same for a part that begins at `from` when it is new.
+    /// The current value of a number that eases towards `to`. For a new part it begins at `from`.
     pub fn ease_from(&mut self, part: impl Hash, name: &'static str, from: f64, to: f64) -> f64 {
         self.ease_in_time(part, name, (from, to), Self::LASTS_MS)
     }

@@ -54,7 +54,7 @@ impl PathData {
         path
     }
 
-    /// The same outline, back to its first point.
+    /// Closes the outline with a line back to its first point.
     pub fn closed(mut self) -> Self {
         self.add('z', &[]);
         self
@@ -123,7 +123,7 @@ impl PathData {
         self.add('z', &[]);
     }
 
-    /// That share of a circle, clockwise from its top.
+    /// An arc of `share` of a circle, clockwise from its top.
     pub fn arc(centre: Point, radius: f64, share: f64) -> Self {
         let mut path = Self::default();
         path.add('M', &[centre.x, centre.y - radius]);

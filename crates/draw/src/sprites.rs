@@ -141,7 +141,7 @@ impl Sprites {
         *self = Self::default();
     }
 
-    /// Those in flight, each where it is now. The named ones are last, so that they are in front.
+    /// The tiles in flight, each where it is now. The named ones are last, so that they are in front.
     pub fn in_flight(&self) -> Vec<Tile> {
         let seen = self
             .all

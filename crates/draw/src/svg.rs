@@ -16,7 +16,7 @@ pub struct Still {
 }
 
 impl Still {
-    /// The same with a line of text below it.
+    /// Returns this picture with a line of text below it.
     #[must_use]
     pub fn with_caption(mut self, text: &str) -> Self {
         const HEIGHT: f64 = 36.0;

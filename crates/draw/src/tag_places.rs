@@ -64,7 +64,7 @@ impl TagPlaces {
         ]
     }
 
-    /// The same, with a line to its thing if it has found no place beside that.
+    /// A step's label, with a line to its target if there was no space beside the target.
     pub fn tied_label(&mut self, near: Rect, text: &str) -> Vec<Shape> {
         let label = self.label(near, text);
         let frame = self.taken.last().copied().unwrap_or(near);

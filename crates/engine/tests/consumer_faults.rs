@@ -175,7 +175,7 @@ fn a_consumer_killed_before_its_start_time_does_not_start() {
     assert_eq!(world.first().view().group.members, 2);
 }
 
-/// The same consumers as static members (`group.instance.id`).
+/// The usual setup, with its consumers as static members (`group.instance.id`).
 fn workers(seed: u64) -> Setup {
     let mut setup = setup(seed);
     setup.groups[0].consumer.instance_id = "worker".into();

@@ -36,7 +36,7 @@ fn ids(world: &World, topic: &str) -> Vec<(String, u32)> {
     ids
 }
 
-/// The same for a topic that has got dead letters back, with each record once.
+/// The subject and the sequence number of each record of a topic, once each. Redriven dead letters are duplicates.
 fn distinct(world: &World, topic: &str) -> Vec<(String, u32)> {
     let mut ids = ids(world, topic);
     ids.dedup();

@@ -14,7 +14,7 @@ pub enum ClassPage {
     Compose(String),
     /// The questions of an assignment, to print.
     Worksheet(String),
-    /// The same with their answers.
+    /// The questions of an assignment with their answers, to print.
     Answers(String),
     /// A student's page. Without a text, it has the assignment that was opened last.
     Assignment(String),

@@ -40,7 +40,7 @@ pub(crate) fn decimal_down(n: u64, unit: u64, places: u32) -> String {
     format!("{}.{fraction:0width$}", grouped(n / unit), width = places as usize)
 }
 
-/// The same without zeros at the end, and without the point if only zeros follow it.
+/// Like [`decimal_down`], but without trailing zeros, and without the point if only zeros follow it.
 pub(crate) fn short_decimal_down(n: u64, unit: u64, places: u32) -> String {
     let mut text = decimal_down(n, unit, places);
     text.truncate(text.trim_end_matches('0').trim_end_matches('.').len());

@@ -73,7 +73,7 @@ pub enum JobReply {
     Solutions(Vec<Solution>),
     /// The verdict on each demand.
     Marks(DesignMarks),
-    /// Those, and the follow-ups.
+    /// The verdict on each demand, and the runs of the follow-up questions.
     MockRuns(MockRuns),
 }
 

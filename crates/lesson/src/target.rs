@@ -111,7 +111,7 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// The same for the topic and the group that a table names, if it names any.
+    /// Narrows the known things to the topic and the group that a table names, if it names any.
     pub(crate) fn within(&self, table: &Table, faults: &mut Faults) -> Self {
         let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, faults).ok().flatten();
         let selection = Selection {

@@ -88,7 +88,7 @@ impl ViewId {
         })
     }
 
-    /// Those that a lesson can open.
+    /// The views that a lesson can open.
     pub fn of_the_run() -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().filter(|view| view.is_of_the_run())
     }

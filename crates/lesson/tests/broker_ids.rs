@@ -4,7 +4,7 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::readable;
 use partitura_lesson::Scenario;
 
-/// The same story, with other ids for its three brokers.
+/// The scenario file of these tests, with these ids for its three brokers.
 fn file([a, b, c]: [u32; 3]) -> String {
     format!(
         r#"format = 1

@@ -38,7 +38,7 @@ impl Played {
         )
     }
 
-    /// The same for any setup.
+    /// Returns `setup` with these settings and actions. The result may be invalid.
     pub(crate) fn changed(mut setup: Setup, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
         for (name, value) in settings {
             ScopedSetting::named(name).unwrap().apply(value, &mut setup).unwrap();

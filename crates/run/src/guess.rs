@@ -8,7 +8,7 @@ use partitura_lesson::{Answers, Ask, Solution, Text};
 pub enum Given {
     /// By its number, from 0.
     Choice(usize),
-    /// That number.
+    /// A number that the learner has typed.
     Number(u64),
     /// Nothing: the answer is to be shown.
     Pass,

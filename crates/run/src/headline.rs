@@ -94,7 +94,7 @@ impl Headline {
         }
     }
 
-    /// The same line, but no bad news if the lesson intends its event.
+    /// Returns this headline, but not as bad news if the lesson intends its event.
     #[must_use]
     pub fn with_intended(&self, intended: IntendedSymptoms) -> Self {
         let is_harmless = self.tone == HeadlineTone::Bad && intended.has(self.symptom);

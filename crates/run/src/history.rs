@@ -55,7 +55,7 @@ impl History {
         &self.buckets
     }
 
-    /// The same without throughput and lag.
+    /// Returns this history without throughput and lag.
     pub fn only_marks(&self) -> Self {
         let marks = self.marks.clone();
         Self {

@@ -233,7 +233,7 @@ impl Run {
         self.act_instead(command, 0)
     }
 
-    /// The same, in place of the later actions up to that moment.
+    /// Executes a command now, and adds it to the run in place of the later actions up to `until_us`.
     fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
         self.check(&command)?;
         let command = self.addressed(command);
@@ -343,7 +343,7 @@ impl Run {
         self.value_of(&self.scoped(setting))
     }
 
-    /// The same for any topic or group.
+    /// The value of a setting of any topic or group at this moment, after all commands.
     pub fn value_of(&self, setting: &ScopedSetting) -> String {
         let yours = self
             .plan

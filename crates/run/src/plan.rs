@@ -59,7 +59,7 @@ impl Plan {
         configured(&self.scenario, &self.settings, self.seed)
     }
 
-    /// The same settings, without the actions and with the scenario's seed.
+    /// Returns a plan with this plan's settings, without its actions, and with the scenario's seed.
     #[must_use]
     pub fn only_settings(&self) -> Self {
         Self {

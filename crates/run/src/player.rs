@@ -59,7 +59,7 @@ impl Player {
         self.frame_at(self.speed, wall_us, now)
     }
 
-    /// The same at another speed, for this frame only.
+    /// The virtual time that a frame at `wall_us` should reach, at a speed for this frame only; `None` during a pause.
     pub fn frame_at(&mut self, speed: Speed, wall_us: u64, now: Micros) -> Option<Micros> {
         if !self.playing {
             return None;

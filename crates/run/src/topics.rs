@@ -15,7 +15,8 @@ impl Run {
         &self.selection
     }
 
-    /// The same for a link: nothing if the plan no longer has that topic, or that group of the first topic.
+    /// The chosen topic and group, for a link. It is empty if the plan no longer has that topic, or that group of the
+    /// first topic.
     pub(crate) fn known_selection(&self) -> Selection {
         let (Selection { topic, group }, actions) = (&self.selection, &self.plan.actions);
         let creates = |name: &str| {

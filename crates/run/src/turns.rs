@@ -31,7 +31,7 @@ pub enum Motion {
 
 /// How often each picture is drawn while the run moves.
 const EVERY_MS: f64 = 100.0;
-/// The same for the controls. They are words and numbers, which cannot be read faster.
+/// How often the controls are drawn while the run moves. They are words and numbers, which cannot be read faster.
 const CONTROLS_EVERY_MS: f64 = 200.0;
 /// How often the whole page is drawn during a seek. Drawing takes the time that the seek needs.
 const SEEKING_EVERY_MS: f64 = 2_000.0;

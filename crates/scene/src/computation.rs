@@ -68,8 +68,8 @@ struct Sent<'w> {
 }
 
 impl Sent<'_> {
-    /// The same record with another key. `None` if the partition does not follow from the key and
-    /// the partition count alone.
+    /// Returns this record as if it had another key. `None` if the partition does not follow from the key and the
+    /// partition count alone.
     fn as_if(self, key: KeyId, class: &PartitionerClass) -> Option<Self> {
         let partition_of = |key: KeyId| {
             let part = class.part_of(self.texts.key_text(key));

@@ -14,7 +14,7 @@ pub enum ShownDetails {
 }
 
 impl ShownDetails {
-    /// Those of the open step in a lesson or in the editor, and else [`Self::Free`].
+    /// The details of the open step in a lesson or in the editor, and else [`Self::Free`].
     pub fn from_playback(playback: &Playback) -> Self {
         playback.details().map_or(Self::Free, Self::Chosen)
     }

@@ -22,7 +22,7 @@ pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
     playback
 }
 
-/// The same in its lesson, with that step open. Steps count from 1.
+/// The run of a lesson, with this step open. Steps count from 1.
 pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
     let link = Link::parse(&format!("v1;scenario={id}")).0;
     let mut playback = Playback::at(
@@ -47,7 +47,7 @@ fn arrive(playback: &mut Playback) {
     }
 }
 
-/// That many moments of a step's clip, from its start to its end.
+/// Returns `count` moments of a step's clip, evenly spread from its start to its end.
 pub(crate) fn moments_of(step: &Step, count: u64) -> impl Iterator<Item = Micros> {
     let length = (step.until_us() - step.at_us).saturating_sub(2);
     (0..count).map(move |moment| step.at_us + 1 + length * moment / (count - 1))

@@ -12,7 +12,7 @@ pub(crate) struct Session {
     pub(crate) state: SessionState,
     /// What is left of `broker.session.timeout.ms`.
     pub(crate) left_us: Micros,
-    /// The same from 0 to 1.
+    /// The share of `broker.session.timeout.ms` that is left, from 0 to 1.
     pub(crate) left: f64,
     /// Time since it was last extended; `None` if it is not open.
     pub(crate) silence_us: Option<Micros>,

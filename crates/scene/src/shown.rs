@@ -50,7 +50,8 @@ type OtherSymptoms = (Micros, Rc<Symptoms>);
 const OTHER_SYMPTOMS_US: Micros = 500_000;
 
 impl ShownRun {
-    /// That side now, with the parts of `before` that still hold. Without `may_point`, the open step points at nothing.
+    /// The current moment of one side, with the parts of `before` that still hold. Without `may_point`, the open step
+    /// points at nothing.
     pub fn from_playback(playback: &Playback, side: Side, may_point: bool, before: &Self) -> Self {
         let run = playback.runs().or_left(side);
         let world = run.focus();
@@ -121,7 +122,7 @@ impl ShownRun {
         }
     }
 
-    /// The same for any topic and group of the run. They are computed on first use.
+    /// The marked symptoms of any topic and group of the run. They are computed on first use.
     pub fn marked_symptoms_of(&self, run: &Run, other: Focus) -> Rc<Symptoms> {
         let (shown, key) = (run.focus(), (other.topic, other.group));
         if self.is_asking || key == (shown.topic, shown.group) {

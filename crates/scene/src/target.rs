@@ -13,7 +13,7 @@ pub enum Target {
     Partition(u16),
     /// A broker with all its replicas.
     Broker(BrokerId),
-    /// That partition on that broker.
+    /// The replica of a partition on a broker.
     Replica(u16, BrokerId),
     /// The replica that leads this partition.
     Leader(u16),

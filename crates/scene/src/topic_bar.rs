@@ -32,7 +32,7 @@ pub struct TopicEntry {
 /// All topics of a run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopicBar {
-    /// Those with a button. The shown topic always has one.
+    /// The topics that have a button. The shown topic always has one.
     pub buttons: Vec<TopicEntry>,
     /// The rest, the worst first.
     pub others: Vec<TopicEntry>,

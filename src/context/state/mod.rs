@@ -40,7 +40,7 @@ pub struct PageState {
 pub struct ChangeCounts {
     /// Another run was opened, or another topic is shown. Partitions, keys and records are other ones then.
     pub subjects: u64,
-    /// The same, or the person has gone to another version of the run, or has started to compare.
+    /// Counts what `subjects` counts, and also each switch to another version of the run or to a comparison.
     pub versions: u64,
     /// Any intent, or another run.
     pub intents: u64,
@@ -164,7 +164,7 @@ impl PageState {
         self.message.take()
     }
 
-    /// That run, or the left one if there is only one.
+    /// The run of a side, or the left one if there is only one.
     pub fn run(&self, side: Side) -> &Run {
         self.playback.runs().or_left(side)
     }

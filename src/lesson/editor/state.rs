@@ -61,7 +61,7 @@ pub(super) enum FocusTarget {
     MainButton,
     /// The dialog *Share*. The main button gets the focus first, so that the dialog can return it there.
     Share,
-    /// That field, or the nearest one.
+    /// Focuses this field, or the nearest one.
     Field(FieldPath),
 }
 

@@ -37,7 +37,7 @@ pub fn show_causes(context: &RunContext, event: &Event) {
         .reduce_mut(|state: &mut EventsState| state.explained = Some(explained));
 }
 
-/// The same for the id of an event.
+/// Opens the panel with the causes of the event that has this id.
 pub fn show_causes_by_id(context: &RunContext, id: EventId) {
     let event = find(context.read().panel_run(), id);
     match event {

@@ -34,7 +34,7 @@ pub fn svg(context: &RunContext) -> String {
     svg_file(&stills, if is_light { Theme::Light } else { Theme::Dark })
 }
 
-/// The same as a PNG.
+/// Converts the picture from SVG to PNG.
 pub async fn png(svg: String) -> Result<web_sys::Blob, String> {
     let made = rasterised(svg).await;
     made.map(JsCast::unchecked_into)

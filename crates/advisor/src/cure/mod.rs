@@ -101,7 +101,7 @@ pub struct Move {
     pub index: u32,
     /// Its replicas now.
     pub before: Vec<NodeNumber>,
-    /// Those, and then the new ones.
+    /// The partition's replicas after the move: the present ones, and then the new ones.
     pub after: Vec<NodeNumber>,
 }
 

@@ -37,13 +37,13 @@ pub struct FailureRow {
     pub loses_quorum: bool,
     /// The partitions that have no leader afterwards.
     pub offline: PartitionList,
-    /// Those that have one, but acknowledge no write with `acks=all`.
+    /// The partitions that have a leader afterwards, but acknowledge no write with `acks=all`.
     pub refusing: PartitionList,
-    /// Those that get a leader that was not in sync, and so lose records.
+    /// The partitions that get a leader that was not in sync, and so lose records.
     pub unclean: PartitionList,
-    /// Those that have no copy anywhere else.
+    /// The partitions that have no replica anywhere else.
     pub only_replica: PartitionList,
-    /// Those that get another leader.
+    /// The partitions that get another leader.
     pub new_leader: PartitionList,
 }
 

@@ -30,7 +30,7 @@ pub struct GroupLoad {
     pub state: GroupState,
     /// Its members, if that is known.
     pub members: Option<u32>,
-    /// Those without a partition.
+    /// The number of members without a partition.
     pub idle_members: u32,
     /// Its last reading.
     pub offsets: OffsetTable,

@@ -21,11 +21,12 @@ use tiny_sort::stable::sort_by_key;
 pub struct Now {
     /// The partitions without a leader.
     pub offline: PartitionList,
-    /// Those with a leader, and fewer copies in sync than their minimum.
+    /// The partitions that have a leader, and fewer in-sync replicas than `min.insync.replicas`.
     pub under_min_isr: PartitionList,
-    /// Those with a leader, and a copy that is not in sync.
+    /// The partitions that have a leader, and a replica that is not in sync.
     pub under_replicated: PartitionList,
-    /// Those with fewer copies than their minimum. The version of the brokers decides whether they take writes.
+    /// The partitions with fewer replicas than `min.insync.replicas`. The version of the brokers decides whether they
+    /// take writes.
     pub below_minimum_replicas: PartitionList,
     /// Why groups lag, and where the load is uneven. Each is among the findings, too.
     pub diagnoses: Vec<Diagnosis>,
@@ -38,7 +39,7 @@ pub struct Now {
 pub struct Finding {
     /// Whether it is a fault.
     pub health: Health,
-    /// It, in one or two sentences.
+    /// The finding, in one or two sentences.
     pub text: String,
     /// The partitions that it is about.
     pub partitions: PartitionList,

@@ -94,7 +94,8 @@ fn size(setup: &Setup, topic: usize) -> String {
     )
 }
 
-/// Those that differ from Kafka's default, or from that of the compose file. So the script fits both clusters.
+/// The replication configs of a topic that differ from Kafka's default, or from that of the compose file. So the script
+/// fits both clusters.
 fn replication(setup: &Setup, topic: usize) -> Configs {
     let (own, cluster) = (Values::of_topic(setup, topic), Values::of_cluster(setup));
     let needed = OF_REPLICATION

@@ -45,7 +45,7 @@ impl<'a> Values<'a> {
         }
     }
 
-    /// The same, unless it is the default.
+    /// The value of a setting in this scope; `None` if it is the default.
     pub(super) fn changed(&self, setting: &'static Setting) -> Option<String> {
         Some(self.get(setting)).filter(|value| *value != setting.default())
     }

@@ -86,7 +86,7 @@ pub struct PlayedCure {
 pub struct CureRun {
     /// What the cure has done.
     pub effect: Effect,
-    /// The same in a sentence, with its numbers.
+    /// The effect of the cure as a sentence, with its numbers.
     pub text: String,
     /// The link to both runs. It has no `#`.
     pub link: String,
@@ -110,7 +110,7 @@ impl Report {
         self.now.diagnoses.iter().filter(|one| one.health != Health::Note)
     }
 
-    /// Those whose cures are played: all of the chosen group, the first about leaders, and a few of the worst.
+    /// The diagnoses whose cures are played: all of the chosen group, the first about leaders, and a few of the worst.
     pub fn played_ailments(&self) -> Vec<&Diagnosis> {
         let leaders = self.ailments().position(|one| one.cause == Cause::UnevenLeaders);
         let is_chosen = |one: &Diagnosis| one.group.is_some() && one.group == self.choices.group;
@@ -282,7 +282,7 @@ impl PlayedCure {
         effects.min().unwrap_or(Effect::DoesNotHelp)
     }
 
-    /// The same in a few words: `it helps`, `it may help`.
+    /// The best effect of the cure in a few words: `it helps`, `it may help`.
     pub fn in_short(&self) -> &'static str {
         match self.best_effect() {
             Effect::Helps if self.runs.iter().any(|run| run.effect != Effect::Helps) => "it may help",

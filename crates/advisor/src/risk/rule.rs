@@ -80,7 +80,7 @@ impl Moment<'_> {
 /// What counts as harm in a run.
 #[derive(Debug, Clone, Copy)]
 pub struct Harm {
-    /// It, after *17 of 20 runs*.
+    /// The harm as a phrase that follows *17 of 20 runs*.
     pub words: &'static str,
     /// Whether records are gone.
     pub loses_records: bool,

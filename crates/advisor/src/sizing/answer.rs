@@ -24,7 +24,7 @@ pub struct BrokerBar {
     pub name: String,
     /// The number of brokers, with at most two decimals.
     pub value: String,
-    /// That number as a part of all brokers, from 0 to 1.
+    /// The bar's number of brokers as a share of all brokers, from 0 to 1.
     pub share: f64,
     /// The part of all brokers that is kept free for a failure. It is 0 for the copies.
     pub spare_share: f64,

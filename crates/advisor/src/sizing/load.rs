@@ -18,7 +18,7 @@ pub struct ClusterLoad {
     pub peak_rate: f64,
     /// Bytes per second from the producers, on average and after compression.
     pub writes: f64,
-    /// The same at peak.
+    /// Bytes per second from the producers, at peak and after compression.
     pub peak_writes: f64,
     /// Bytes per second into all brokers at peak, from producers and leaders.
     pub network_in: f64,

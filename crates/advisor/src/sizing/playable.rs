@@ -11,7 +11,7 @@ use partitura_run::trial::Script;
 
 /// Records per second that keep a run light for a browser.
 const LIGHT_RATE: f64 = 20_000.0;
-/// The same in bytes per second.
+/// Bytes per second that keep a run light for a browser.
 const LIGHT_WRITES: f64 = 50e6;
 /// The largest record that fits Kafka's default limits of a request and a batch.
 const LARGEST_RECORD_BYTES: f64 = 1e6;

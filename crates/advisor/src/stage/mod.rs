@@ -33,7 +33,7 @@ pub(crate) struct Stage {
     pub(crate) partitions: Vec<PartitionNow>,
     /// The brokers of the run, ascending.
     pub(crate) brokers: Vec<NodeNumber>,
-    /// Those of them that are down.
+    /// The brokers of the run that are down.
     pub(crate) down: Vec<NodeNumber>,
     /// The run up to [`READY_MS`], with a few records and with clients that have Kafka's defaults.
     pub(crate) script: Script,

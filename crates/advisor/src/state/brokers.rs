@@ -17,13 +17,13 @@ pub struct BrokerStates {
     pub count: Option<u32>,
     /// Whether all ids come from the texts.
     pub knows_ids: bool,
-    /// Those that are taken to be down: a text says so, or they are in sync nowhere.
+    /// The brokers that are taken to be down: a text says so, or they are in no ISR.
     pub down: Vec<NodeNumber>,
     /// Whether the texts show which brokers are down. They do not if no partition has a leader.
     pub knows_down: bool,
     /// Whether they are only taken to be down, because they are in sync nowhere.
     pub is_down_inferred: bool,
-    /// Those that one text calls down, and another has in sync. They are taken to run.
+    /// The brokers that one text calls down, and another has in an ISR. They are taken to run.
     pub disputed: Vec<NodeNumber>,
     /// The rack of each broker that has one.
     pub racks: BTreeMap<NodeNumber, String>,
@@ -42,7 +42,7 @@ pub struct Quorum {
     pub combined: Vec<NodeNumber>,
     /// The ids of the others, as far as they are known.
     pub separate: Vec<NodeNumber>,
-    /// Those that do not answer, ascending.
+    /// The controllers that do not answer, ascending.
     pub silent: Vec<NodeNumber>,
 }
 

@@ -24,7 +24,7 @@ pub struct TopicState {
     pub is_unclean: bool,
     /// Its `retention.ms`, if that is known and deletes records.
     pub retention_ms: Option<u64>,
-    /// The same for `retention.bytes`.
+    /// The topic's `retention.bytes`, if that is known and deletes records.
     pub retention_bytes: Option<u64>,
     /// Whether a text says which copies are in sync. Otherwise all are taken to be.
     pub knows_isr: bool,

@@ -91,7 +91,7 @@ fn report_on(texts: &[String]) -> Report {
     report(&texts.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-/// The same cases each time. `PROPTEST_CASES` asks for new ones.
+/// A configuration that tests the same cases each time. `PROPTEST_CASES` asks for new ones.
 fn config(cases: u32) -> ProptestConfig {
     let asked = std::env::var("PROPTEST_CASES")
         .ok()

@@ -134,7 +134,7 @@ impl History {
         self.topic(name).find_map(|(_, history)| history.loss())
     }
 
-    /// The same for the partition of `__consumer_offsets` that has the group.
+    /// Why the group's partition of `__consumer_offsets` may lack committed records.
     pub(crate) fn group_loss(&self, group: &str, world: &World) -> Option<Waiver> {
         self.loss(partition_of(group, OFFSETS_TOPIC, world.authoritative_image())?)
     }

@@ -37,7 +37,7 @@ pub(crate) struct Numbering {
     loaded_at: BTreeMap<(BrokerId, PartitionId), Offset>,
     /// The offset at which each replica last restarted its log.
     restarted_at: BTreeMap<(BrokerId, PartitionId), Offset>,
-    /// The same for the leader of each epoch.
+    /// For the leader of each epoch, the offset at which it had last restarted its log.
     knows_from: BTreeMap<(PartitionId, LeaderEpoch), Offset>,
     /// The producers with a batch that was [`Follows::Unchecked`].
     unordered: BTreeSet<(PartitionId, NodeId)>,

@@ -155,7 +155,7 @@ impl Transactions {
         }
     }
 
-    /// The same for any producer id that the client has written with.
+    /// Why the coordinator of any producer id of this client may have forgotten its transactions.
     pub(crate) fn coordinator_loss_of(&self, client: NodeId) -> Option<Waiver> {
         let mut ids = self.producer_ids.range((client, 0)..=(client, ProducerId::MAX));
         ids.find_map(|(_, id)| self.coordinator_loss(*id))

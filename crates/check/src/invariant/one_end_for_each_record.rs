@@ -21,11 +21,13 @@ use std::collections::BTreeMap;
 pub(super) struct Rule {
     /// The next offset that the consumer must finish.
     next: BTreeMap<(NodeId, PartitionId), Offset>,
-    /// The same for records polled before its position was set again.
+    /// The next offset that the consumer must finish, among the records that it polled before its position was set
+    /// again.
     in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
     /// Offsets without a record for the application, from and to.
     gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
-    /// The same from before its position was set again. A log that was truncated since has other gaps.
+    /// The offsets without a record for the application, from before its position was set again. A log that was
+    /// truncated since has other gaps.
     gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
     /// Dead letters taken by a consumer. It does not take them again while it holds them.
     taken: BTreeMap<(NodeId, PartitionId), Intervals>,

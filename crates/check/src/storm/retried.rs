@@ -24,8 +24,8 @@ fn refuses_redrives(focus: Focus) -> bool {
     log.is_some_and(|log| log.max_message_bytes.0 == Some(TOO_SMALL.into()))
 }
 
-/// The same for a group that reads a retry topic or a dead letter topic. A consumer whose `poll()` threw
-/// does not come back.
+/// Describes the records that the group of a retry topic or of a DLQ has not read. A consumer whose `poll()` threw does
+/// not come back.
 fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bool) -> Option<String> {
     let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != Role::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();

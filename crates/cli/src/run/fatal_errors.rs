@@ -22,7 +22,7 @@ pub(super) struct EndedProcess {
 }
 
 impl EndedProcess {
-    /// Those of all regions, the earliest first.
+    /// The processes that a fatal error has ended in any region, the earliest first.
     pub(super) fn all_in(east: &World) -> Vec<Self> {
         let mut all = Vec::new();
         for region in Region::ALL {

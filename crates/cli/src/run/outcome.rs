@@ -43,9 +43,9 @@ pub(super) struct Outcome {
     pub(super) skipped: u64,
     /// Records that block their partition at the end, because their copy cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
-    /// Those of all topics, listed with the first one.
+    /// The calls that threw, in all topics. They are listed with the first topic.
     pub(super) calls_that_threw: Vec<Threw>,
-    /// Those of all topics and regions, listed with the first topic.
+    /// The processes that a fatal error has ended, in all topics and regions. They are listed with the first topic.
     pub(super) fatal_errors: Vec<EndedProcess>,
     /// Deleted records that the groups have not reached yet.
     pub(super) deleted_unread: u64,

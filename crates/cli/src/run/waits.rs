@@ -4,7 +4,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::{Drain, GroupWaits};
 use serde::Serialize;
 
-/// The same as [`GroupWaits`].
+/// A group's [`GroupWaits`], with the keys of the JSON report.
 #[derive(Debug, Serialize)]
 pub(super) struct Waits {
     pub(super) longest_us: Micros,

@@ -105,7 +105,7 @@ impl Program {
         }
     }
 
-    /// The same with the rounds that `while read` makes of this input.
+    /// Returns this program with the iterations that `while read` makes of this input.
     pub(crate) fn reading(self, input: &str) -> Self {
         match self.rounds.front() {
             Some(round) if !self.reads.is_empty() => Self::for_each(&self.reads, input.lines(), &round.text),

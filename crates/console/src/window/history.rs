@@ -6,7 +6,7 @@ pub struct CommandHistory {
     lines: Vec<String>,
     /// How many steps the arrows have gone back. At 0 the person types a new line.
     steps_back: usize,
-    /// That new line, while an earlier one is shown.
+    /// The line that the person was typing, kept while an earlier line is shown.
     draft: String,
 }
 

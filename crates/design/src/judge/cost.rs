@@ -15,7 +15,7 @@ pub struct Cost {
     pub consumers: u64,
     /// The copies of all partitions, also of retry topics and dead-letter topics.
     pub replicas: u64,
-    /// Those of them that belong to retry topics and DLQs.
+    /// The number of replicas that belong to retry topics and DLQs.
     pub side_replicas: u64,
     /// Dollars in a month.
     pub total: u64,

@@ -21,7 +21,7 @@ const COMMITS: &str = "commits";
 pub(super) struct Overload {
     /// The largest backlog of a group that gets more than it can handle, as microseconds of work, and its cause.
     of_group: Option<(Micros, Cause)>,
-    /// The same for a backlog with any other cause.
+    /// The largest backlog with any cause other than an overloaded group, as microseconds of work, and that cause.
     of_backlog: Option<(Micros, Cause)>,
     /// The most records of the design that a broker at its limit has stored in a second, and that cause.
     of_broker: Option<(u64, Cause)>,

@@ -32,7 +32,7 @@ pub struct DemandVerdict {
     pub rest: String,
     /// Its runs so far.
     pub runs: usize,
-    /// Those in which it fails.
+    /// The number of runs in which the demand fails.
     pub failed_runs: usize,
     /// The largest amount of each flaw that it limits. A worker does not send them.
     #[serde(skip)]

@@ -75,7 +75,7 @@ impl Consumer {
         shapes
     }
 
-    /// The same while it works on one record, of which that share is done.
+    /// The consumer's symbol while it works on one record. `done` is the finished share, from 0 to 1.
     pub fn at_work(&self, centre: Point, radius: f64, done: f64) -> Vec<Shape> {
         let busy = Some(done);
         let mut shapes = Self { busy, ..*self }.ring(centre, radius, self.ink());

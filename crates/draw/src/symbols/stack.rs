@@ -42,7 +42,7 @@ impl Stack {
         }
     }
 
-    /// The same for a stack that lies against the right edge of its room, in front of something.
+    /// A stack with the largest squares that fit. It lies against the right edge of `room`, in front of something.
     pub fn lying(room: Rect, count: u64, largest: f64) -> Self {
         let turned = Self::fitting(Rect::new(0.0, 0.0, room.h, room.w), count, largest);
         // As few rows as hold them, so that a low room has one line.
@@ -55,7 +55,7 @@ impl Stack {
         }
     }
 
-    /// The same squares in another room.
+    /// Returns this stack, with squares of the same size, in other bounds.
     pub fn within(self, room: Rect) -> Self {
         Self { room, ..self }
     }

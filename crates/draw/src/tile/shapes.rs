@@ -230,7 +230,7 @@ impl Tile {
         ]
     }
 
-    /// The same tile with its centre at that point. Its name comes along, but stays within that width.
+    /// Returns this tile with its centre at `centre`. Its name comes along, but stays within `width`.
     pub(crate) fn moved_to(&self, centre: Point, width: f64) -> Self {
         let (dx, dy) = (centre.x - self.rect.centre().x, centre.y - self.rect.centre().y);
         let moved = |rect: &Rect| Rect::new(rect.x + dx, rect.y + dy, rect.w, rect.h);

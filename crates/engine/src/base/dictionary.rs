@@ -128,7 +128,7 @@ impl Dictionary {
         id
     }
 
-    /// The same, and also without a salt or the second part of a compound key: `ad-1` for `ad-1#3`.
+    /// The subject without its sources, its salt and the second part of a compound key: `ad-1` for `ad-1#3`.
     pub fn plain(&self, id: KeyId) -> KeyId {
         let id = self.original(id);
         self.spread.get(id.index()).copied().flatten().unwrap_or(id)
@@ -208,7 +208,8 @@ impl Dictionary {
         &self.clients[usize::from(number) - 1]
     }
 
-    /// The same; `None` if no such client has connected. An action can name one that has not.
+    /// The `client.id` of the real client with that number; `None` if no such client has connected. An action can name
+    /// one that has not.
     pub fn find_client_id(&self, number: u8) -> Option<&Arc<str>> {
         self.clients.get(usize::from(number).checked_sub(1)?)
     }

@@ -370,7 +370,7 @@ impl ClientLibrary {
         Self::column(name, OF_PRODUCERS)
     }
 
-    /// The same for a consumer.
+    /// The names and values of the settings that the library with this name gives a consumer.
     pub(crate) fn consumer_defaults(name: &str) -> Vec<(&'static str, &'static str)> {
         Self::column(name, OF_CONSUMERS)
     }

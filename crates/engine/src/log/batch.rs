@@ -98,7 +98,7 @@ impl Batch {
         &self.records
     }
 
-    /// The same for one look, after which they take no more memory than before.
+    /// The records, in order. Unlike [`Batch::records`], this keeps no unpacked records in memory afterwards.
     pub(crate) fn peek_records(&self) -> Cow<'_, [Record]> {
         self.records.peek()
     }
@@ -186,7 +186,7 @@ impl Batch {
         own.copied().unwrap_or_else(|| self.sent_us(index).cast_signed())
     }
 
-    /// The same for all records, in order.
+    /// The timestamps that the producer gave the records, in order, even if `LogAppendTime` has replaced them.
     pub(crate) fn create_times(&self) -> impl Iterator<Item = Timestamp> {
         let own = self.extras.as_ref().map_or(&[][..], |extras| &extras.timestamps);
         let records = self.peek_records();

@@ -118,7 +118,8 @@ impl BatchBuilder {
         true
     }
 
-    /// The same with the size of the headers. Inlined, for the caller that runs once per record.
+    /// Like [`BatchBuilder::try_add_with`], but the size of the headers is given. Inlined, for the caller that runs
+    /// once per record.
     #[inline(always)]
     pub(crate) fn try_add_sized(
         &mut self,

@@ -13,7 +13,7 @@ pub fn timestamp_from_millis(millis: i64) -> Timestamp {
     timestamp_since(START_MS, millis)
 }
 
-/// The same in a run that has started at `start_ms`.
+/// Converts milliseconds since 1970 to a timestamp of a run that has started at `start_ms`.
 #[must_use]
 pub fn timestamp_since(start_ms: i64, millis: i64) -> Timestamp {
     (millis.clamp(-LATEST_MS, LATEST_MS) - start_ms.clamp(0, 10 * START_MS)) * 1_000

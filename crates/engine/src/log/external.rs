@@ -58,7 +58,7 @@ impl ExternalRecord {
         }
     }
 
-    /// The same record with one more header. Only its fingerprint changes.
+    /// Returns this record with one more header. Only its fingerprint changes.
     #[must_use]
     pub fn with_header(self, name: &[u8], value: Option<&[u8]>) -> Self {
         let of_name = xxh3_64_with_seed(name, self.fingerprint);

@@ -23,7 +23,7 @@ pub(super) struct PageCache {
 const NEVER: Micros = Micros::MAX;
 
 impl PageCache {
-    /// That of an empty log.
+    /// The page cache of an empty log that starts at this offset.
     pub(super) fn new(start: Offset) -> Self {
         Self {
             recovery_point: start,

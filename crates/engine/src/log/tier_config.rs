@@ -95,7 +95,7 @@ impl LogConfig {
         })
     }
 
-    /// The same for this topic after these configs are set, or with `None` deleted.
+    /// Checks the settings of tiered storage as they are after these configs are set, or with `None` deleted.
     ///
     /// # Errors
     /// Those of [`LogConfig::check_tiers`].

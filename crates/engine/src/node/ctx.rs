@@ -120,8 +120,8 @@ impl<'w> Ctx<'w> {
         self.trace.statistics.expired(partition, batch, places);
     }
 
-    /// The same for retention and DeleteRecords. Unlike compaction, they leave no newer record in the place of an old
-    /// one, so a reader that comes too late misses it.
+    /// Reports records that retention or DeleteRecords has removed. Unlike compaction, they leave no newer record in
+    /// the place of an old one, so a reader that comes too late misses it.
     pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
         if !is_aborted {
             self.trace.statistics.deleted(partition, batch, places.clone());

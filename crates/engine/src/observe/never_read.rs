@@ -18,9 +18,9 @@ const MAX_READ: u64 = 50_000;
 pub(crate) struct Missed {
     /// By partition of the topic.
     pub(crate) partitions: Vec<NeverRead>,
-    /// Those in its retry topics.
+    /// The missed records in the group's retry topics.
     pub(crate) in_retry_topics: NeverRead,
-    /// Those that are still in a log, by identity.
+    /// The missed records that are still in a log, by identity.
     pub(super) records: Sink,
 }
 

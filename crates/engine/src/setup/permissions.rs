@@ -32,7 +32,7 @@ impl Setup {
         self.user_of_producer(topic, &self.topics[topic].producer)
     }
 
-    /// The same for a producer with settings of its own.
+    /// The user of a producer with settings of its own: its `sasl.username`, or else `orders-producer`.
     pub(crate) fn user_of_producer(&self, topic: usize, producer: &ProducerConfig) -> String {
         match &*producer.user {
             "" => format!("{}-producer", self.topics[topic].name),

@@ -22,7 +22,7 @@ buffer.memory LONG _ 0..
 max.in.flight.requests.per.connection INT _ 1..
 max.request.size INT _ 0..";
 
-/// The same for a consumer.
+/// The properties of a consumer that the simulation follows, as a table of [`ConfigDefinition`].
 pub const CONSUMER_PROPERTIES: &str = "group.id STRING
 client.id STRING
 signed.in.as STRING

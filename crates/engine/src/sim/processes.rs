@@ -222,7 +222,7 @@ impl Processes {
         self.place(node).map(|(process, _)| &self.all[process])
     }
 
-    /// The same as [`Processes::of`], mutable.
+    /// The process of a node, for a change; `None` if the node cannot have faults.
     pub(super) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
         self.place(node).map(|(process, _)| &mut self.all[process])
     }

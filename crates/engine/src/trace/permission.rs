@@ -19,7 +19,7 @@ pub struct Permission {
 /// The name of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResourceName {
-    /// That of a topic that exists.
+    /// A topic that exists, by its id.
     Topic(TopicId),
     /// Any other.
     Text(Option<KeyId>),

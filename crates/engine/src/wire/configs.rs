@@ -97,7 +97,8 @@ impl Configs {
         self.password_for(user, Login::MECHANISM)
     }
 
-    /// The same for a SCRAM mechanism. Its config is the password, or `iterations=8192,password=…`.
+    /// The password of a user for a SCRAM mechanism. The mechanism's config is the password, or
+    /// `iterations=8192,password=…`.
     pub fn password_for(&self, user: &str, mechanism: &str) -> Option<&str> {
         self.get(&resource_of_user(user), mechanism)?
             .rsplit(",password=")
@@ -117,7 +118,8 @@ impl Configs {
         self.with_broker_defaults(topic.log.clone().unwrap_or_default(), &topic.name, node_id)
     }
 
-    /// The same for a topic whose own settings are `own`. A value is its own if it has a text or is not the default.
+    /// Fills the log settings `own` of a topic with the broker's defaults. A value is the topic's own if it has a text
+    /// or is not the default.
     pub(crate) fn with_broker_defaults(
         &self,
         own: Arc<LogConfig>,

@@ -148,7 +148,8 @@ impl Default for FeatureLevels {
 }
 
 impl FeatureLevels {
-    /// Those of a new cluster with a static quorum, at a level of `metadata.version` (`kafka-storage format`).
+    /// The feature levels of a new cluster with a static quorum, at a level of `metadata.version` (`kafka-storage
+    /// format`).
     pub fn formatted(metadata: u8) -> Self {
         let mut levels = Feature::ALL.map(|feature| feature.level_at(metadata));
         levels[Feature::Kraft as usize] = 0;
@@ -184,7 +185,7 @@ impl FeatureLevels {
         }
     }
 
-    /// The same levels, with at most this one for a feature.
+    /// Returns these levels, with `feature` lowered to `level` if it is higher.
     #[must_use]
     pub(crate) fn at_most(mut self, feature: Feature, level: u8) -> Self {
         self.levels[feature as usize] = self.of(feature).min(level);

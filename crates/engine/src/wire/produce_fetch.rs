@@ -211,7 +211,7 @@ pub enum OffsetSpec {
     Timestamp(Micros),
     /// The first record with at least this timestamp (`offsetsForTimes`), or else [`UNKNOWN_OFFSET`].
     Since(Timestamp),
-    /// The same for the time that was this long ago (KIP-1106).
+    /// The first record that is at most this old, in microseconds (KIP-1106).
     ByDuration(Micros),
     /// The record with the largest timestamp (KIP-734).
     MaxTimestamp,
@@ -226,7 +226,7 @@ pub enum OffsetSpec {
 /// The new offsets of a group (`kafka-consumer-groups --reset-offsets`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ResetTo {
-    /// The same for all partitions (`--to-earliest`, `--to-latest`, `--to-datetime`).
+    /// One rule for all partitions (`--to-earliest`, `--to-latest`, `--to-datetime`).
     All(OffsetSpec),
     /// An offset for one partition (`--topic orders:1 --to-offset 17`).
     Offset {

@@ -103,7 +103,7 @@ impl Cluster {
         self.replicas()[1]
     }
 
-    /// That many seconds after the first record.
+    /// Schedules a fault, `seconds` after the first record.
     pub(crate) fn at(&mut self, seconds: f64, node: NodeId, fault: ProcessFault) {
         self.faults.push((START_US + (seconds * 1e6) as Micros, node, fault));
     }

@@ -94,7 +94,7 @@ impl Measured {
         }
     }
 
-    /// The same, simulated: what was done to the real ones is done at the same times.
+    /// Simulates the recorded history: the same faults hit the consumers at the same times.
     pub(crate) fn simulate(&self) -> History {
         let mut setup = Setup::new(11, "t");
         setup.controllers = 3;

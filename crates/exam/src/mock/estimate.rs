@@ -100,7 +100,7 @@ impl Estimate {
         )
     }
 
-    /// That range forgives rounding, but not a replication factor that was forgotten.
+    /// An estimate that counts within a factor of two. That forgives rounding, but not a forgotten replication factor.
     fn within_a_factor_of_two(
         question: &'static str,
         facts: String,

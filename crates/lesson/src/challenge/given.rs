@@ -116,7 +116,7 @@ impl Challenge {
         CHOSEN.contains(&setting)
     }
 
-    /// The same with a message.
+    /// Checks that a design may have a value of its own for a setting.
     ///
     /// # Errors
     ///

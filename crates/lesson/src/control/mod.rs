@@ -67,7 +67,7 @@ pub struct Outcome {
 /// The values at a use of the control, from which its metric and its outcomes count.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControlCounts {
-    /// That of the metric, if the control has one.
+    /// The value of the control's metric, if it has one.
     pub metric: Option<u64>,
     /// For each outcome, those of its checkpoints.
     outcomes: Vec<Vec<u64>>,

@@ -25,9 +25,10 @@ const MAX_STOPS: usize = 128;
 const MAX_OPTIONS: usize = 5;
 /// How long the run plays after a use, on the wall clock, unless the file says it.
 const WATCHED_MS: u64 = 30_000;
-/// The same after a record with a typed key. The picture rests while that record is in sight.
+/// How long the run plays after a record with a typed key, in milliseconds on the wall clock. The picture rests while
+/// that record is in sight.
 const KEY_WATCHED_MS: u64 = 2_500;
-/// The same for the time until an outcome is shown.
+/// How long the run plays until an outcome is shown, in milliseconds on the wall clock.
 const AWAITED_MS: u64 = 2_000;
 
 impl Control {

@@ -32,7 +32,7 @@ impl Counted {
         Measure::named(&self.observe).ok()
     }
 
-    /// The same with another measure: of the whole run if possible, and else of partition 0.
+    /// Returns this with another measure: of the whole run if possible, and else of partition 0.
     #[must_use]
     pub fn with_measure(&self, name: &str) -> Self {
         let needs_partition = Measure::named(name).is_ok_and(|measure| measure.of == MeasureScope::Partition);

@@ -232,7 +232,7 @@ impl<'a> Value<'a> {
         &self.name
     }
 
-    /// The same value, as a setting of one topic or group.
+    /// Returns this value as a setting of the topic or group with that name.
     pub(crate) fn of(mut self, name: &str) -> Self {
         self.name = format!("{name}/{}", self.name);
         self

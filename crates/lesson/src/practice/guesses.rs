@@ -43,12 +43,12 @@ impl JudgedGuesses {
         self.0.insert(index, guess);
     }
 
-    /// Those in one lesson.
+    /// The guesses in one lesson.
     pub fn of(&self, lesson: &str) -> impl Iterator<Item = &JudgedGuess> {
         self.0.iter().filter(move |guess| guess.lesson == lesson)
     }
 
-    /// Those that were missed before today.
+    /// The guesses that were missed before today.
     pub fn due(&self, today: u32) -> impl Iterator<Item = &JudgedGuess> {
         self.0
             .iter()

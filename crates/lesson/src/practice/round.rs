@@ -54,11 +54,11 @@ impl RoundOptions {
 /// The ids of the questions of a round.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Round {
-    /// Those that are still to be asked, the next one first.
+    /// The questions that are still to be asked, the next one first.
     pub waiting: Vec<String>,
-    /// Those that were known at the first try.
+    /// The questions that were known at the first try.
     pub known: Vec<String>,
-    /// Those that were missed at the first try.
+    /// The questions that were missed at the first try.
     pub missed: Vec<String>,
 }
 

@@ -29,7 +29,7 @@ pub struct Section {
     pub title: String,
     /// What stands below the heading. HTML in the file is escaped, so this is safe to show.
     pub html: String,
-    /// The same as plain text, with a line for each paragraph, item or row.
+    /// The content of the section as plain text, with a line for each paragraph, item or row.
     pub text: String,
 }
 

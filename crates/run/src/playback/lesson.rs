@@ -87,7 +87,7 @@ impl Playback {
         step.map_or(self.run().scenario().intended, |step| step.intended)
     }
 
-    /// The same for an event of the past. It stays harmless when a later step is open.
+    /// The symptoms that the lesson intends at a past moment. Such an event stays harmless when a later step is open.
     pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
         match self.is_off_the_story() {
             true => self.intended(),

@@ -58,7 +58,7 @@ pub struct Playback {
     waits: Vec<std::ops::Range<Micros>>,
     /// Looks ahead for the result of the last change.
     outlook: Option<Outlook>,
-    /// That result.
+    /// The result of the last change, as the lookahead has found it.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
     problems: ShortMap<&'static str, String>,

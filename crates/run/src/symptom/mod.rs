@@ -122,7 +122,7 @@ impl Symptoms {
         Self { list, waiting }.sorted()
     }
 
-    /// The same, but what a lesson intends is only a warning.
+    /// Returns these symptoms, with those that a lesson intends lowered to warnings.
     #[must_use]
     pub fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
         for symptom in self.list.iter_mut().filter(|one| intended.has(one.kind.as_intended())) {

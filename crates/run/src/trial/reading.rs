@@ -22,9 +22,9 @@ pub struct PartitionReading {
     pub leader: Option<u32>,
     /// Its replicas.
     pub replicas: Vec<u32>,
-    /// Those that are in sync.
+    /// The replicas that are in sync.
     pub isr: Vec<u32>,
-    /// Those that may lead although they are not (KIP-966).
+    /// The replicas that may lead although they are not in sync (KIP-966).
     pub elr: Vec<u32>,
     /// What happens to a write with `acks=all`.
     pub writes: Writes,

@@ -30,7 +30,7 @@ impl Script {
         self.set_named(&setting.into().to_string(), value);
     }
 
-    /// The same for a name from a text, such as `acks` or `orders/min.insync.replicas`. [`Script::plan`] checks it.
+    /// Sets a value by a name from a text, such as `acks` or `orders/min.insync.replicas`. [`Script::plan`] checks it.
     pub fn set_named(&mut self, name: &str, value: impl std::fmt::Display) {
         self.settings.retain(|(known, _)| known != name);
         self.settings.push((name.to_owned(), value.to_string()));

@@ -37,7 +37,7 @@ pub struct DrawingRequest<'a> {
     pub playback: &'a Playback,
     /// The run to draw.
     pub side: Side,
-    /// That run now.
+    /// The current moment of the run to draw.
     pub shown: &'a ShownRun,
     /// The room for the picture, in CSS pixels.
     pub size: (f64, f64),

@@ -147,7 +147,7 @@ impl<'r> Sheet<'r> {
         f64::from(per_s) * self.speed > 4.0
     }
 
-    /// The same for its width.
+    /// Makes the drawing at least this wide.
     pub(crate) fn widen_to(&mut self, width: f64) {
         self.drawing.size.0 = self.drawing.size.0.max(width.ceil());
     }

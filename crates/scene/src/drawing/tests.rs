@@ -12,7 +12,7 @@ pub(crate) fn drawing(playback: &Playback, view: ViewId, size: (f64, f64)) -> Dr
     drawing_with(playback, view, size, &Choices::default())
 }
 
-/// The same with what a person has chosen.
+/// The picture of a view at a size, with what a person has chosen.
 pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), choices: &Choices) -> Drawing {
     let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
     let request = DrawingRequest {

@@ -47,7 +47,7 @@ impl Pointed {
         ringed
     }
 
-    /// Those places of a picture that the page needs, the largest first.
+    /// The marked parts of a picture that the page needs, the largest first.
     pub fn places(&self, all: &[MarkPlace]) -> Vec<MarkPlace> {
         let mut places: Vec<MarkPlace> = Vec::new();
         for place in all.iter().filter(|(name, _)| self.needs(name)) {

@@ -9,16 +9,16 @@ use partitura_run::Run;
 /// The settings and the variants of a lesson. All is empty for a run without steps and variants.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LessonSettings {
-    /// Those of the cluster, and of the topic and the group that are shown. The most important one is first.
+    /// The settings of the cluster, and of the topic and the group that are shown. The most important one is first.
     pub shown: Vec<&'static Setting>,
-    /// Those of other topics and groups: what shows them, and words such as `acks of payments`.
+    /// The settings of other topics and groups: the selection that shows each, and a label such as `acks of payments`.
     pub elsewhere: Vec<(Selection, String)>,
     /// The variants, each with whether the run has all of its changes.
     pub variants: Vec<(Trial, bool)>,
 }
 
 impl LessonSettings {
-    /// Those of the run's scenario.
+    /// The settings and the variants of the run's scenario.
     pub fn from_run(run: &Run) -> Self {
         let (scenario, plan, focus) = (run.scenario(), run.plan(), run.focus());
         if scenario.steps.is_empty() && scenario.variants.is_empty() {

@@ -39,7 +39,7 @@ impl ProcessStatus {
         }
     }
 
-    /// The same where it does not matter how a process has ended: `down`.
+    /// The status in a word, where it does not matter how a process has ended: `down`.
     pub fn simple_words(self) -> String {
         if self.is_gone() && self != Self::Removed {
             "down".to_owned()
@@ -53,7 +53,7 @@ impl ProcessStatus {
         (self != Self::Running).then(|| self.words())
     }
 
-    /// The same for a narrow box.
+    /// The notice for a narrow box; `None` if there is nothing to report.
     pub(crate) fn short_notice(self) -> Option<String> {
         match self {
             Self::Stalled => Some("hangs".to_owned()),

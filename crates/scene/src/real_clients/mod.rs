@@ -6,7 +6,7 @@ use partitura_format::shortened_among;
 
 /// The most characters of a `client.id` on a card.
 pub(crate) const SHORT_NAME: usize = 19;
-/// The same in a list or a sentence.
+/// The most characters of a `client.id` in a list or a sentence.
 pub(crate) const LONG_NAME: usize = 36;
 
 /// A `client.id` as a label of at most that many characters. The id can be empty, or of any length.

@@ -29,7 +29,7 @@ pub struct StatusLine {
     pub at_us: Option<Micros>,
     /// An event that a symptom has taken the place of: `Broker 2 now leads P1`.
     pub beside: Option<String>,
-    /// The same for a screen reader. It has no number that changes all the time.
+    /// The status line for a screen reader. It has no number that changes all the time.
     pub announcement: String,
 }
 

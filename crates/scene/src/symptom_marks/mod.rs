@@ -101,7 +101,7 @@ impl SymptomMark {
         }
     }
 
-    /// The same, or only its symbol if the words need more than that width.
+    /// The mark's badge, or only its symbol if the text needs more than `width`.
     pub(crate) fn badge_within(&self, width: f64) -> Badge {
         match self.badge() {
             whole if whole.width() <= width => whole,
@@ -117,7 +117,7 @@ impl SymptomMark {
         format!("trouble-{}", self.severity.class())
     }
 
-    /// The same mark with its whole sentence, for a place that has the space.
+    /// Returns this mark with its whole sentence as the label, for a picture that has the space.
     pub fn spelled_out(self) -> Self {
         Self {
             label: self.sentence.clone(),

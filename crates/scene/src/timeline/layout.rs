@@ -24,7 +24,7 @@ pub fn place(at: Micros, span: Micros) -> f64 {
     }
 }
 
-/// The same in percent, for a style.
+/// The position of a moment within the span, in percent, for a style.
 pub fn percent(at: Micros, span: Micros) -> f64 {
     place(at, span) * 100.0
 }

@@ -67,7 +67,7 @@ pub(super) fn keep_last<T, K: Ord + Clone>(items: &mut Vec<T>, key: impl Fn(&T) 
         .collect()
 }
 
-/// The same for the partitions of topics. A topic can come more than once, too.
+/// Keeps the last item with each key among the partitions of some topics. A topic can come more than once, too.
 pub(super) fn keep_last_of_all<'a, N: Ord + Clone, T: 'a, K: Ord + Clone>(
     topics: impl IntoIterator<Item = (N, &'a mut Vec<T>), IntoIter: DoubleEndedIterator>,
     key: impl Fn(&T) -> K,

@@ -26,7 +26,8 @@ impl Control {
         answer.await.ok()
     }
 
-    /// The same for a call that may start or end a broker. It returns once the ports are as they should be.
+    /// Runs a call that may start or end a broker in the loop of the cluster. Returns once the ports are as they should
+    /// be.
     pub(super) async fn change<R: Send + 'static>(
         &self,
         call: impl FnOnce(&mut Gateway) -> R + Send + 'static,

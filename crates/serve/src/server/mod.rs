@@ -106,7 +106,7 @@ pub struct Ready {
 pub struct Served {
     /// The last verdict.
     pub verdict: ServeVerdict,
-    /// That of the command, if there was one.
+    /// The exit status of the command, if there was one.
     pub status: Option<ExitStatus>,
 }
 

@@ -28,7 +28,7 @@ pub(super) fn is_plain_name(name: &str) -> bool {
     (1..=48).contains(&name.len()) && name.split(['.', '-', '_']).all(is_plain_word)
 }
 
-/// The same for a whole key.
+/// Whether a key is short and made of words. A token, which mixes many letters and digits, is not.
 pub(super) fn is_plain_key(key: &str) -> bool {
     key.len() <= 200 && key.split(['.', '-', '_', '[', ']', '%', ',']).all(is_plain_word)
 }

@@ -54,7 +54,7 @@ pub(super) fn interpolate(pair: &Pair) -> Pair {
     pair
 }
 
-/// The same for a text that is no setting.
+/// Replaces placeholders such as `${NAME:-default}` in a text that is no setting.
 pub(super) fn interpolate_text(text: &str) -> String {
     interpolate(&Pair::new("", text, 0)).value
 }

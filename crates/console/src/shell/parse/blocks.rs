@@ -90,7 +90,7 @@ impl Parser<'_> {
         self.balanced("(", ")", |_, rest, bracket| rest.starts_with(bracket))
     }
 
-    /// The same for words that count only in the place of a command.
+    /// The text up to the keyword that closes a block. A keyword counts only in the position of a command.
     fn until_keyword(&mut self, open: &str, close: &str) -> Result<String, Unparsed> {
         self.balanced(open, close, is_keyword)
     }

@@ -122,7 +122,7 @@ pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
     Err(Thrown::api("InvalidRequest", &message).in_future())
 }
 
-/// Those of these configs that a broker has. Without an id, the defaults of the cluster.
+/// The dynamic listener configs that a broker has. With an empty id, the defaults of the cluster.
 pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
     let source = if id.is_empty() {
         "DYNAMIC_DEFAULT_BROKER_CONFIG"

@@ -52,7 +52,7 @@ fn names_of(world: &World, kind: Kind) -> Vec<String> {
     sorted(names)
 }
 
-/// Those of them that the user may see.
+/// The names of the groups of this kind that the user may see.
 pub(super) fn listed(call: &Call, kind: Kind) -> Vec<String> {
     let mut names = names_of(call.world(), kind);
     names.retain(|name| call.may(AdminApi::ListAllGroups, "") || call.may(AdminApi::DescribeGroups, name));

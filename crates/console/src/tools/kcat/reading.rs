@@ -25,7 +25,7 @@ struct Position {
 
 struct KcatReader {
     positions: Vec<Position>,
-    /// That of `-f`; `None` for JSON.
+    /// The format string of `-f`; `None` for JSON.
     format: Option<String>,
     null: &'static str,
     left: Option<u64>,

@@ -53,9 +53,9 @@ impl FailurePolicy {
 /// `worker.order`: which records the workers of a consumer process one after the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkerOrder {
-    /// Those of one key. Records without a key have no order.
+    /// The records of one key. Records without a key have no order.
     Key,
-    /// Those of one partition.
+    /// The records of one partition.
     Partition,
     /// None: a free worker takes the next record.
     None,

@@ -14,7 +14,7 @@ impl ConsumerApp {
         self.pause_at((hand.slot, hand.partition), hand.offset, until_us, why, ctx);
     }
 
-    /// The same for any record of a partition, which is given with its slot.
+    /// Seeks back to a record of a partition, and pauses that partition. The partition is given with its slot.
     pub(super) fn pause_at(
         &mut self,
         (slot, partition): (usize, PartitionId),

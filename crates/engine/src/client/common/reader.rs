@@ -111,7 +111,7 @@ impl Reader {
         }
     }
 
-    /// The same reader with the login of its owner.
+    /// Returns this reader with the login of its owner.
     pub(crate) fn with_login(mut self, login: Option<&Arc<Login>>) -> Self {
         self.login = login.cloned();
         self

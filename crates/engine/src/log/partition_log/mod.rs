@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub struct Log {
     pub(super) config: Arc<LogConfig>,
     pub(super) entries: Entries,
-    /// Those on the disk. Ascending, and never empty. The last one is the active segment.
+    /// The segments on the disk: ascending, and never empty. The last one is the active segment.
     pub(super) segments: Vec<Segment>,
     pub(super) deleted: Vec<DeletedSegment>,
     pub(super) start: Offset,

@@ -76,7 +76,7 @@ impl Connections {
         (state.connection == of.connection).then_some(&mut state.session)
     }
 
-    /// The same, to look at.
+    /// The session of a connection; `None` if it has none, or is closed.
     pub(super) fn session_of(&self, of: ReplyTo) -> Option<&Session> {
         self.channels.get(&(of.node, of.channel))?.session.as_deref()
     }

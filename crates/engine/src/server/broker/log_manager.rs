@@ -194,7 +194,7 @@ impl Broker {
         Ok(to)
     }
 
-    /// The same for a command, which has no connection. A refusal is an event.
+    /// DeleteRecords for a command, which has no connection. A refusal is recorded as an event.
     pub(super) fn delete_records(&mut self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
         if let Err(error) = self.move_log_start(partition, before, ctx) {
             ctx.record(Fact::AdminRefused { error });

@@ -35,7 +35,7 @@ pub struct SharedRecord {
     batch: Offset,
 }
 
-/// The same change of consecutive records.
+/// One change of state of some consecutive records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transition {
     /// The change.

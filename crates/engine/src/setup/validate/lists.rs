@@ -19,7 +19,7 @@ pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, Str
     })
 }
 
-/// The same among the topics or groups of a setup. The error also says if the name stands for something else.
+/// Finds a topic or a group of a setup by its name. The error also says if the name stands for something else.
 pub(crate) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, String> {
     find_named(scope, name, &setup.names(scope)).map_err(|message| match scope {
         Scope::Topic if setup.find_group(name).is_some() => format!("{name} is a group, but this needs a topic"),

@@ -34,7 +34,7 @@ pub struct Mirrored {
     pub never_copied: u64,
     /// Its aborted records that are plain records in the other region.
     pub aborted_copied: u64,
-    /// Those that the group has processed in both regions.
+    /// The number of records that the group has processed in both regions.
     pub processed_twice: u64,
 }
 

@@ -52,7 +52,7 @@ impl World {
         });
     }
 
-    /// The same for a request that prepares a new client.
+    /// Sends the active controller a request that prepares a new client.
     pub(crate) fn ask_controller_for_client(&mut self, request: AdminRequest, cause: EventId) {
         self.administer(ControllerCall {
             request,

@@ -14,7 +14,7 @@ use std::ops::AddAssign;
 pub struct ExternalMetrics {
     /// Their acknowledgement has reached the client.
     pub acknowledged: u64,
-    /// Those that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
+    /// The numbers of records that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub outcomes: OutcomeCounts,
     /// See [`Repeat::SameTimestamp`].
@@ -25,7 +25,7 @@ pub struct ExternalMetrics {
     pub never_fetched: u64,
     /// Sent with `acks=0`. The client takes them as stored.
     pub sent_without_acks: u64,
-    /// Those of them that are not committed.
+    /// The number of records that were sent with `acks=0`, and are not committed.
     pub missing_without_acks: u64,
 }
 
@@ -72,7 +72,7 @@ pub struct ExternalReport {
     pub injected: Vec<InjectedErrorReport>,
     /// The first [`ExternalReport::LISTED`] lost records, by partition and offset.
     pub lost_records: Vec<ExternalRecordReport>,
-    /// The same for the records that are stored twice.
+    /// The first [`ExternalReport::LISTED`] records that are stored twice, by partition and offset.
     #[serde(rename = "records_stored_again")]
     pub records_stored_twice: Vec<ExternalRecordReport>,
 }

@@ -21,7 +21,7 @@ pub(in crate::sim) struct PartitionLedger {
     metrics: ExternalMetrics,
     /// The offsets of the committed records, without those of aborted transactions.
     stored: Intervals,
-    /// Those of them that came with `acks=0`.
+    /// The offsets of the committed records that came with `acks=0`.
     stored_unacknowledged: Intervals,
     /// The offsets that were sent to a real consumer.
     fetched: Intervals,

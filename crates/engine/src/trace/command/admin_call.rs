@@ -68,7 +68,7 @@ impl Fields {
         self.iter().rfind(|(known, _)| *known == name.as_ref())?.1
     }
 
-    /// The same as a whole number; `None` for any other text.
+    /// The last value with that name, as a whole number; `None` if it is missing or no number.
     pub fn number(&self, name: impl AsRef<str>) -> Option<u64> {
         self.get(name)?.parse().ok()
     }

@@ -140,7 +140,7 @@ impl std::fmt::Debug for ActionForm {
 }
 
 impl Command {
-    /// The same command for the topic or the group with that name.
+    /// Addresses this command to the topic or the group with that name.
     #[must_use]
     pub fn given_to(self, name: &str) -> Self {
         Self::For {

@@ -99,13 +99,13 @@ named! {
     /// Which ACLs a name selects, when they are listed or removed (`PatternType`).
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum PatternType {
-        /// Those with that name, also as a prefix.
+        /// Selects the ACLs with exactly that name, whether they are literal or prefixed.
         Any = "ANY",
         /// All that count for the resource with that name.
         Match = "MATCH",
-        /// Those with that name that are not prefixed.
+        /// Selects the literal ACLs with that name.
         Literal = "LITERAL",
-        /// Those with that prefix.
+        /// Selects the prefixed ACLs with that prefix.
         Prefixed = "PREFIXED",
     }
 }
@@ -159,7 +159,7 @@ impl Acl {
         }
     }
 
-    /// The same for all names that begin with its name.
+    /// Returns this ACL for all resources whose names begin with its name.
     #[must_use]
     pub fn prefixed(mut self) -> Self {
         self.is_prefixed = true;

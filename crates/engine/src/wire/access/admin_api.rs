@@ -44,7 +44,7 @@ pub enum AdminApi {
     AlterUserScramCredentials,
     ElectLeaders,
     UpdateFeatures,
-    /// Those of brokers, and quotas.
+    /// `describeConfigs` for brokers, and the description of quotas.
     DescribeClusterConfigs,
     AlterClusterConfigs,
 }

@@ -100,7 +100,8 @@ impl Program {
         self.await_call(client)
     }
 
-    /// The same for a step of a transaction: `init`, `begin`, `commit` or `abort`.
+    /// Makes a call of a transaction, `init`, `begin`, `commit` or `abort`, and returns its result; `None` if it never
+    /// returns.
     pub(crate) fn call_named(&mut self, client: u8, name: &str) -> Option<Result<(), Thrown>> {
         let call = match name {
             "init" => ProducerCall::Init,

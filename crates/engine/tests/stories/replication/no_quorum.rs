@@ -109,7 +109,8 @@ pub(super) fn controllers_gone(story: &Value, setup: &Setup, results: &mut Resul
     Ok(())
 }
 
-/// The same for nodes that are brokers, too. They take their replicas with them, and stay in the ISR.
+/// Compares what works without a quorum, for controllers that are brokers, too. They take their replicas with them, and
+/// stay in the ISR.
 pub(super) fn combined_nodes_gone(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = with_clients(setup);
     let (gone, back) = (when(story, "crash:")?, when(story, "start:")?);

@@ -68,7 +68,7 @@ impl Playback {
         control.is_some_and(|control| matches!(control.kind, ControlKind::Key(_)))
     }
 
-    /// That record, once a leader has stored it. Its value is its key.
+    /// The record with the learner's own key, once a leader has stored it. Its value is its key.
     pub fn own_record(&self) -> Option<&NamedRecord> {
         let used = self.control_use().filter(|_| self.has_sent_own_key())?;
         let (run, texts) = (self.run(), self.run().world().dictionary());

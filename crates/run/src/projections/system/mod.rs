@@ -70,7 +70,7 @@ impl RegionTraffic {
             .map(|(_, passage)| passage)
     }
 
-    /// The same for each partition of a topic that the party has used.
+    /// The records that a party has written or read, for each partition of a topic that it has used.
     pub fn passages(&self, party: Party, topic: TopicId) -> impl Iterator<Item = (u16, &Passage)> {
         let indexes = (0..).take(self.of_topic(topic).len());
         indexes.filter_map(move |index| Some((index, self.passage(party, topic.partition_at(index))?)))

@@ -15,7 +15,7 @@ pub enum Hop {
     Sent(Party, PartitionId),
     /// The partition's leader has it, at that offset.
     Stored(PartitionId, Offset),
-    /// That consumer has taken it from the partition, and is done with it.
+    /// A consumer has read the record from the partition, and is done with it.
     Read(Party, NodeId, PartitionId),
     /// The application could not process it.
     Failed(usize),

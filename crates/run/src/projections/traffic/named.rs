@@ -33,7 +33,7 @@ pub struct NamedRecord {
 #[derive(Debug, Clone, Default)]
 pub struct NamedRecords {
     records: Vec<NamedRecord>,
-    /// Those that the lesson points at, sorted.
+    /// The records that the lesson points at, sorted.
     expected: Vec<RecordId>,
     turns: u32,
 }

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 /// A record at the moment at which it was sent or processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Sample {
-    /// That moment.
+    /// When the record was sent or processed.
     pub at_us: Micros,
     /// Its producer, or its consumer.
     pub node: NodeId,

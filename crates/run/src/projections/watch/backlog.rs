@@ -79,7 +79,7 @@ impl Backlog {
         self.trend.map(|(trend, _)| trend)
     }
 
-    /// That consumer is at this position now.
+    /// Notes that a consumer is at this position now.
     pub(super) fn read(&mut self, consumer: u8, position: Offset, high_watermark: Offset) {
         (self.consumer, self.position) = (consumer, position);
         if position >= high_watermark {

@@ -23,7 +23,7 @@ pub(crate) struct Unacknowledged {
     records: u64,
     /// Whether the last acknowledged records had been stuck. It ends at half of the limit, so it does not flicker.
     was_stuck: bool,
-    /// The same for slow ones: the number of slow acknowledgements in a row.
+    /// The number of slow acknowledgements in a row.
     slow_acks: u8,
     /// When the last acknowledgement came, and how long it took.
     last_ack_us: (Micros, Micros),

@@ -86,7 +86,7 @@ impl ConsumerLoad<'_> {
         self.capacity * f64::from(self.focus.group().application.workers)
     }
 
-    /// The same, unless their order leaves the records to one of them.
+    /// What a consumer can process with all its workers, or with one if the ordering leaves all records to that one.
     fn capacity_unless(&self, is_in_order: bool) -> f64 {
         if is_in_order { self.capacity } else { self.whole() }
     }

@@ -65,7 +65,7 @@ impl<'v> Rows<'v> {
         self.partitions.len()
     }
 
-    /// That many rows, and the other partitions, the worst first.
+    /// Splits the partitions into up to `rows` rows and the other partitions, the worst first.
     pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<Row<'v>>, Vec<&'v PartitionView>) {
         let (mut others, symptoms) = (self.partitions, sheet.shown.marked_symptoms());
         let mut first = 0;

@@ -42,7 +42,7 @@ pub(super) fn text(sheet: &mut Sheet, ink: Ink, centre: Point, width: f64, text:
     sheet.front.push(ink.text(label));
 }
 
-/// The same in bold, for a name.
+/// Draws a name in bold, centred on a point and cut to a width.
 pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Into<String>) {
     let label = text_at(centre.x, centre.y, sheet.font + 1.0, text).middle().strong();
     sheet.front.push(Ink::Text.text(label.fit(width)));

@@ -20,7 +20,7 @@ pub(super) struct Machine {
     pub(super) name: String,
     /// The state of its process.
     pub(super) status: ProcessStatus,
-    /// The same in words, as in the view *Brokers*: `cut off, fenced`.
+    /// The state of the broker's process in words, as in the view *Brokers*: `cut off, fenced`.
     pub(super) state: String,
     /// How full its disk is; `None` if the disk has no limit.
     pub(super) level: Option<DiskLevel>,

@@ -13,7 +13,7 @@ pub(super) struct Extras {
     pub(super) backlog: bool,
     /// The sum, or the order of the named records, right of the consumers.
     pub(super) tail: bool,
-    /// That is the sum, which needs room for the counts.
+    /// Whether the sum is drawn right of the consumers. It needs space for the counts.
     pub(super) sum: bool,
     /// Retry topics and the dead-letter topic.
     pub(super) side_lanes: usize,

@@ -29,7 +29,7 @@ pub(super) struct HashBox {
     pub(super) step: String,
     /// What comes of it.
     pub(super) result: String,
-    /// The same as 32 bits, so that one sees how much a single letter changes.
+    /// The hash as 32 bits, so that one sees how much a single letter changes.
     pub(super) bits: Option<u32>,
     /// A step inside the hash function. It opens on a click.
     pub(super) is_inner: bool,

@@ -153,7 +153,7 @@ pub struct Past {
 }
 
 impl Past {
-    /// That of the group in `view`.
+    /// The history of the group in `view`.
     pub(crate) fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let history = world

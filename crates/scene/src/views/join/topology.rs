@@ -20,7 +20,7 @@ pub(super) enum TopicRole {
 pub(super) struct Topology<'w> {
     /// The application, on the topic of its stream.
     pub(super) app: Focus<'w>,
-    /// The same on its table. `None` if it counts.
+    /// The application, on the topic of its table. `None` if it counts.
     pub(super) table: Option<Focus<'w>>,
     /// The application that writes the stream again, on the topic that it reads.
     pub(super) repartition: Option<Focus<'w>>,
@@ -32,7 +32,7 @@ pub(super) fn has_state_by_key(group: &GroupSetup) -> bool {
 }
 
 impl<'w> Topology<'w> {
-    /// That of the shown group, or of the group that it writes for, or else the first one of the run.
+    /// The topology of the shown group, or of the group that it writes for, or else the first one of the run.
     pub(super) fn find(shown: Focus<'w>) -> Option<Self> {
         let all = || shown.world().topics().flat_map(Focus::groups);
         let readers = all().filter(|reader| shown.group().application.has_output_to(&reader.topic().name));

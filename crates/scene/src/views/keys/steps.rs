@@ -87,7 +87,7 @@ fn shown(bytes: &[u8]) -> String {
 /// One character of a key, with its bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Glyph {
-    /// Itself, or a symbol for an invisible character.
+    /// The character itself, or a symbol if it is invisible.
     pub shown: String,
     /// Its UTF-8 bytes in hexadecimal.
     pub hex: Vec<String>,

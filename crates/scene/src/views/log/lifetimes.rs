@@ -15,7 +15,7 @@ const YEAR_MS: i64 = 31_556_952_000;
 pub(crate) struct Lifetime {
     /// The time that is left, from 0 to 1. A record with the time of this moment has 1.
     pub(crate) left: f64,
-    /// The same as a time.
+    /// The time that is left, in microseconds.
     pub(crate) left_us: Micros,
     /// Where its timestamp is, if the bar has no space for it.
     pub(crate) beyond: Option<Beyond>,

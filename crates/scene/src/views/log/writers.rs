@@ -35,7 +35,7 @@ pub struct Writer {
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Transaction {
     pub(super) state: TransactionState,
-    /// Those that have no marker yet.
+    /// The partitions of the transaction that have no marker yet.
     pub(super) partitions: Vec<PartitionId>,
     /// What is left of `transaction.timeout.ms` while it is open, and the same from 0 to 1.
     pub(super) left: Option<(Micros, f64)>,

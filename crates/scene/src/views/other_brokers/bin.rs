@@ -114,7 +114,7 @@ impl Bin {
         )
     }
 
-    /// The same job behind both of its consumers, in one frame.
+    /// Draws one job behind both of its consumers, in one frame.
     fn draw_twice(
         &self,
         sheet: &mut Sheet,

@@ -27,7 +27,7 @@ struct Lane<'r> {
     strip: LogStrip,
     /// The first record that the group has not processed.
     position: u64,
-    /// That record, if it has failed.
+    /// The first unprocessed record, if it has failed and blocks the partition.
     blocking: Option<&'r BlockingRecord>,
     /// The way from the producer to its left end.
     entry: Course,

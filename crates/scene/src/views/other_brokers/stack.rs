@@ -45,7 +45,7 @@ pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Ite
         .map(|(id, _)| Job::from(*id))
 }
 
-/// Those jobs, crossed out.
+/// Draws the jobs that were dropped lately, crossed out.
 pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, room: Rect) {
     let jobs = dropped_lately(side, sheet.now);
     let Some(rect) = draw(sheet, row, room.inset(4.0), jobs, RecordLook::Skipped, &[]) else {

@@ -43,7 +43,7 @@ pub(super) enum Work<'w> {
 }
 
 impl<'w> Application<'w> {
-    /// Those that the open step marks, or else all that have started.
+    /// The applications that the open step marks, or else all that have started.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
         let world = sheet.world.world();
         let (setup, needed) = (world.setup(), permissions::needed(world));

@@ -16,7 +16,7 @@ pub(super) struct Lane<'w> {
     pub(super) label: String,
     /// The records in its pile.
     pub(super) waiting: u64,
-    /// That many at the front were processed before.
+    /// The number of records at the front of the backlog that were processed before.
     pub(super) again: u64,
     /// The records of its log, also those that were read. They are drawn behind the pile.
     pub(super) kept: u64,

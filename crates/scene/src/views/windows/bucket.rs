@@ -106,7 +106,7 @@ impl Bucket {
         vec![ground.fill().edged(Ink::Soft, 2.5).path(outline)]
     }
 
-    /// That many records as a level.
+    /// Fills the bucket up to the level of `count` records.
     pub(super) fn fill(&self, count: u64, ink: Ink) -> Shape {
         ink.fill()
             .faded(0.7)

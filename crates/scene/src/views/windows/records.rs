@@ -80,7 +80,7 @@ impl Delivery<'_> {
         bend.chain([end]).collect()
     }
 
-    /// The same way up to the lid, and from there over the rim to `end`.
+    /// The path of a record up to the bucket's lid, and from there over the rim to `end`.
     fn way_past(&self, record: &Arrival, end: Point) -> Vec<Point> {
         let mut way = self.way(record, end);
         way.pop();
@@ -200,7 +200,7 @@ fn name_of(sheet: &Sheet, record: &Arrival) -> RecordName {
     }
 }
 
-/// That share of a way, as a line.
+/// The first `share` of a path, as a line.
 fn trail(way: &[Point], share: f64) -> PathData {
     const STEPS: u8 = 48;
     let points = (0..=STEPS).map(|step| point_along(way, share * f64::from(step) / f64::from(STEPS)));

@@ -34,7 +34,7 @@ pub(super) struct SourceTask {
 struct CopiedPartition {
     /// The source's offset after the last record in the copy.
     to: Offset,
-    /// That offset at the last flush. A new task begins there.
+    /// The source offset at the last flush. A new task begins there.
     stored: Offset,
     store: OffsetSyncStore,
 }

@@ -130,7 +130,7 @@ pub trait DeliveryRules<T> {
     /// Messages in the buffer of a consumer, which its application has not taken yet.
     fn buffered(&self, consumer: usize) -> usize;
 
-    /// Those messages, the next one first.
+    /// The messages that a consumer has prefetched, the next one first.
     fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_>;
 
     /// Delivered messages that come back by themselves, each with its tag and that time: the hidden ones of SQS, and

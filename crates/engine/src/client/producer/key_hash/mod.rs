@@ -90,7 +90,7 @@ impl KeyHash {
         }
     }
 
-    /// The same rule, but an empty key is treated like no key.
+    /// Returns this rule, changed to treat an empty key like no key.
     #[must_use]
     pub(crate) const fn skipping_empty(self) -> Self {
         Self {

@@ -256,7 +256,8 @@ impl Broker {
         self.ask_controller_for(None, body, ctx);
     }
 
-    /// The same for the request of a client, which gets the response.
+    /// Forwards a client's request to the active controller, and repeats it until it is answered. The client gets the
+    /// response.
     pub(super) fn ask_controller_for(&mut self, client: Option<ReplyTo>, body: RequestBody, ctx: &mut Ctx) {
         self.controller.asks.0.push(Ask {
             body,

@@ -32,7 +32,7 @@ pub(in crate::views::flow) struct FlowConsumer {
     /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that is left,
     /// and that time in words.
     pub(in crate::views::flow) timeout: Option<(f64, String)>,
-    /// Those that it has handled, the newest first. With workers, those that they have in hand.
+    /// The records that the consumer has handled, the newest first. With workers, the records that they are processing.
     pub(in crate::views::flow) records: Vec<FlowRecord>,
     /// Whether each of its workers has a record. Empty without workers, and while its process does not run.
     pub(in crate::views::flow) workers: Vec<bool>,

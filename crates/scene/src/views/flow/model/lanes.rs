@@ -36,7 +36,7 @@ pub(in crate::views::flow) struct FlowLane {
     pub(in crate::views::flow) read: Vec<(KeyMark, Option<Offset>)>,
     /// The offset of the newest record in its log.
     pub(in crate::views::flow) newest: Option<Offset>,
-    /// That many records at the front were processed before.
+    /// The number of records at the front of the backlog that were processed before.
     pub(in crate::views::flow) again: u64,
     /// Records on their way into the lane, the oldest first.
     pub(in crate::views::flow) arriving: Vec<FlowRecord>,

@@ -82,7 +82,7 @@ struct Scale {
     has_segments: bool,
     /// Whether there is room for the lines that only explain.
     has_notes: bool,
-    /// The same for the names of the lines in a lane.
+    /// Whether there is space for the names of the lines in a lane.
     has_feet: bool,
 }
 

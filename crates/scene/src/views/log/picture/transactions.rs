@@ -14,7 +14,7 @@ pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
     }
 }
 
-/// That of an open transaction has no right end.
+/// The bracket around a transaction's records. For an open transaction it has no right end.
 fn bracket(rect: Rect, is_open: bool) -> PathData {
     let inset = (0.04 * rect.w).min(3.0);
     let (left, right, top) = (rect.x + inset, rect.right() - inset, rect.y + 1.0);

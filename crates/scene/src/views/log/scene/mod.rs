@@ -152,7 +152,7 @@ impl LogScene {
         }
     }
 
-    /// The same scene without red for what the lesson intends.
+    /// Returns this scene without red for what the lesson intends.
     #[must_use]
     pub(crate) fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
         let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);

@@ -117,7 +117,7 @@ pub(super) fn inner_edge(rect: Rect, region: Region, x: f64) -> Point {
     Point::new(x, if region == Region::East { rect.bottom() } else { rect.y })
 }
 
-/// The same on the edge that faces away from it.
+/// The point of a rectangle's edge at `x` that faces away from the other region.
 pub(super) fn outer_edge(rect: Rect, region: Region, x: f64) -> Point {
     inner_edge(rect, region.other(), x)
 }
