@@ -8,7 +8,7 @@ use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 pub(super) const ROOM: (f64, f64) = (800.0, 384.0);
 const SCALE: f32 = 1.5;
 
-/// Its place on the site, for the lesson with that id.
+/// The preview's place on the site, for the lesson with that id.
 pub(super) fn path(id: &str) -> String {
     format!("lessons/{id}/preview.png")
 }

@@ -53,7 +53,7 @@ pub(super) fn summary(pictures: &StepPictures) -> Result<Html, String> {
     ))
 }
 
-/// It has the classes of the app's page, so that nothing moves when the app takes its place.
+/// The section has the classes of the app's page, so that nothing moves when the app takes its place.
 fn section(playback: &Playback, stages: Html, text: Html) -> Html {
     let number = playback.step_number() + 1 + usize::from(playback.is_at_summary());
     html! {

@@ -72,7 +72,7 @@ impl Template {
         self.with_preview(&linked(&self.start, ""), "", live::LESSON)
     }
 
-    /// It lists the start page and those folders.
+    /// The sitemap lists the start page and those folders.
     pub(super) fn sitemap(&self, folders: &[String]) -> String {
         let entry = |folder: &str| {
             format!(

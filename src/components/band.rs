@@ -4,7 +4,7 @@ use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]
 pub struct BandProps {
-    /// Its name for screen readers.
+    /// The band's name for screen readers.
     pub label: AttrValue,
     /// Without it, the band has no header.
     #[prop_or_default]
@@ -15,7 +15,7 @@ pub struct BandProps {
     /// In the header, behind the title: a sentence, or buttons.
     #[prop_or_default]
     pub after_title: Html,
-    /// It is no card: it has no frame and no background, unless its class gives them.
+    /// The band is no card: it has no frame and no background, unless its class gives them.
     #[prop_or_default]
     pub plain: bool,
     #[prop_or_default]
@@ -40,9 +40,9 @@ pub fn Band(props: &BandProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub struct BandViewProps {
-    /// Its class, and its `data-testid`.
+    /// The view's class, and its `data-testid`.
     pub name: &'static str,
-    /// Its name for screen readers.
+    /// The view's name for screen readers.
     pub label: &'static str,
     /// A heading that only screen readers get.
     pub heading: &'static str,

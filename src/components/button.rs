@@ -56,13 +56,13 @@ impl Button {
         self
     }
 
-    /// It opens a menu. `is_open` is `None` if the page does not know the state of the menu.
+    /// The button opens a menu. `is_open` is `None` if the page does not know the state of the menu.
     pub fn menu(mut self, is_open: Option<bool>) -> Self {
         (self.menu, self.expanded) = (true, is_open);
         self
     }
 
-    /// It opens a panel that is folded away.
+    /// The button opens a panel that is folded away.
     pub fn folded(mut self) -> Self {
         self.expanded = Some(false);
         self

@@ -9,7 +9,7 @@ pub struct DialogProps {
     /// Besides the class of all dialogs.
     #[prop_or_default]
     pub class: Classes,
-    /// Its `data-testid`.
+    /// The dialog's `data-testid`.
     #[prop_or_default]
     pub id: Option<AttrValue>,
     /// The text of the button that closes it.

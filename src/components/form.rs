@@ -12,7 +12,7 @@ pub struct FieldProps {
     /// Called when the person leaves the field after a change.
     #[prop_or_default]
     pub on_change: Callback<()>,
-    /// Its `data-field`, by which it can be found.
+    /// The field's `data-field`, by which it can be found.
     #[prop_or_default]
     pub name: Option<AttrValue>,
     #[prop_or_default]
@@ -106,7 +106,7 @@ pub struct SelectProps {
     pub options: Vec<(String, String)>,
     pub value: AttrValue,
     pub on_choose: Callback<String>,
-    /// Its `data-field`, by which it can be found.
+    /// The list's `data-field`, by which it can be found.
     #[prop_or_default]
     pub name: Option<AttrValue>,
 }

@@ -6,7 +6,7 @@ use yew::{AttrValue, Html, Properties, classes, html};
 
 #[derive(PartialEq)]
 pub enum MetricValue {
-    /// It is grouped by thousands. Tests read the exact number from `data-value`.
+    /// The count is grouped by thousands. Tests read the exact number from `data-value`.
     Count(u64),
     Text(String),
 }

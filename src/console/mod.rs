@@ -39,7 +39,7 @@ pub fn open(context: &RunContext) {
     });
 }
 
-/// It is always there, so that its output, its files and its history outlast *Close*.
+/// The console is always there, so that its output, its files and its history outlast *Close*.
 #[partitura_component::component]
 pub fn Console() -> Html {
     let context = use_run(Pace::Controls);

@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use yewdux::{Context, Dispatch, Store};
 
 pub trait Keep: Clone + Default + PartialEq + Serialize + DeserializeOwned + 'static {
-    /// Its name in the storage.
+    /// The value's name in the storage.
     const KEY: &'static str;
 }
 

@@ -12,7 +12,7 @@ pub(crate) enum WorkerMessage {
     Started,
     /// The outcome of a job. `Err` has a sentence for the visitor.
     Reply(Box<Result<JobReply, String>>),
-    /// It has panicked or run out of memory, and has closed itself.
+    /// The worker has panicked or run out of memory, and has closed itself.
     Died,
 }
 

@@ -41,7 +41,7 @@ pub enum ChoiceControl {
 /// An entry of a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChoiceOption {
-    /// It in plain words.
+    /// The entry in plain words.
     pub label: String,
     /// What it sets. The first is the choice's own setting.
     pub values: ChosenValues,

@@ -7,9 +7,9 @@ use tiny_sort::stable::sort_by_key;
 /// Records pass from one part to another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Connection {
-    /// It writes, or it is the topic that is read.
+    /// The part that writes, or the topic that is read.
     pub from: PartId,
-    /// It reads, or it is written.
+    /// The part that reads, or that is written.
     pub to: PartId,
 }
 

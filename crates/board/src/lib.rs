@@ -55,7 +55,7 @@ impl PartId {
         matches!(self.kind, PartKind::Producers | PartKind::Service)
     }
 
-    /// Its kind, as the page names it.
+    /// The part's kind, as the page names it.
     #[must_use]
     pub fn kind_label(&self) -> &'static str {
         match self.kind {
@@ -68,7 +68,7 @@ impl PartId {
 /// A part on the board.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BoardPart {
-    /// Its kind and its name.
+    /// The part's kind and its name.
     pub id: PartId,
     /// Whether the challenge gives it. It cannot be renamed or removed then.
     pub is_given: bool,

@@ -12,7 +12,7 @@ macro_rules! waivers {
         }
 
         impl Waiver {
-            /// Its name in reports.
+            /// The waiver's name in reports.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self {

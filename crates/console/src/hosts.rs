@@ -17,13 +17,13 @@ pub(crate) const TAKEN_FOR: &str = " is taken for broker ";
 /// What stands behind an entry of `bootstrap.servers`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Resolved<'a> {
-    /// It is the address of this broker.
+    /// The entry is the address of this broker.
     Own(BrokerId),
-    /// It is another address, which is taken for this broker.
+    /// The entry is another address, which is taken for this broker.
     Taken(BrokerId),
     /// This host does not exist.
     Unknown(&'a str),
-    /// It has no port.
+    /// The entry has no port.
     Invalid,
 }
 

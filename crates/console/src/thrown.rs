@@ -15,19 +15,19 @@ pub(crate) struct Thrown {
 
 /// Why a tool does not simply end with status 0.
 pub(crate) enum Stop {
-    /// It has printed all that it prints.
+    /// The tool has printed all that it prints.
     Exit(i32),
-    /// It prints this line and its help text (`CommandLineUtils.printUsageAndExit`).
+    /// The tool prints this line and its help text (`CommandLineUtils.printUsageAndExit`).
     Usage(String),
     Threw(Thrown),
-    /// It has changed nothing, and starts again in a moment. `call` is what times out in the end.
+    /// The tool has changed nothing, and starts again in a moment. `call` is what times out in the end.
     Wait {
         why: String,
         call: &'static str,
     },
     /// Partitura cannot do this. The sentence says why.
     Ours(String),
-    /// It continues to run.
+    /// The tool continues to run.
     Runs(Box<dyn Job>),
 }
 

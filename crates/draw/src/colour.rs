@@ -24,12 +24,12 @@ impl Colour {
         Self((rank % Self::COUNT) as u8)
     }
 
-    /// Its place in [`Colour::all`], from 0 to [`Colour::COUNT`].
+    /// The colour's place in [`Colour::all`], from 0 to [`Colour::COUNT`].
     pub fn index(self) -> usize {
         self.0 as usize
     }
 
-    /// Its CSS class: `k0` to `k7`, or `kn` for the neutral one.
+    /// The colour's CSS class: `k0` to `k7`, or `kn` for the neutral one.
     pub fn class(self) -> &'static str {
         ["k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "kn"][self.index()]
     }

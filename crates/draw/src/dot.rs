@@ -9,7 +9,7 @@ pub struct Dot {
     pub centre: Point,
     /// The colour of its key.
     pub ink: Ink,
-    /// It is not of the story, and steps back.
+    /// The record is not of the story, and steps back.
     pub is_quiet: bool,
 }
 

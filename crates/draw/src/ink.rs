@@ -25,7 +25,7 @@ pub enum Ink {
     Faint,
     /// All is well.
     Ok,
-    /// It needs attention.
+    /// The colour of something that needs attention.
     Warn,
     /// A fault.
     Bad,
@@ -49,7 +49,7 @@ impl Ink {
         named.into_iter().chain(Colour::all().map(Self::Key))
     }
 
-    /// Its custom property: `--paper`.
+    /// The colour's custom property: `--paper`.
     pub fn token(self) -> &'static str {
         match self {
             Self::Paper => "--paper",

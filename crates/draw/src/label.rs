@@ -35,7 +35,7 @@ pub struct Label {
     pub text: String,
     /// The font size.
     pub size: f64,
-    /// Its colour.
+    /// The label's colour.
     pub ink: Ink,
     /// Which end of it is at [`Label::at`].
     pub align: Align,
@@ -92,7 +92,7 @@ impl Label {
         Self { mono: true, ..self }
     }
 
-    /// It begins at its place.
+    /// The label begins at its place.
     pub fn start(self) -> Self {
         Self {
             align: Align::Start,
@@ -100,7 +100,7 @@ impl Label {
         }
     }
 
-    /// It is centred on its place.
+    /// The label is centred on its place.
     pub fn middle(self) -> Self {
         Self {
             align: Align::Middle,
@@ -108,7 +108,7 @@ impl Label {
         }
     }
 
-    /// It ends at its place.
+    /// The label ends at its place.
     pub fn end(self) -> Self {
         Self {
             align: Align::End,

@@ -132,7 +132,7 @@ fn id(part: impl Hash) -> u64 {
 }
 
 impl Eased {
-    /// It starts fast, so that a part still moves when it gets a new goal ten times a second.
+    /// The movement starts fast, so that a part still moves when it gets a new goal ten times a second.
     fn value(&self, now_ms: f64) -> f64 {
         let left = 1.0 - ((now_ms - self.since_ms) / self.lasts_ms).clamp(0.0, 1.0);
         self.to + (self.from - self.to) * left * left

@@ -25,11 +25,11 @@ pub enum Shape {
     Letters {
         /// Each letter with its x.
         letters: Vec<(char, f64)>,
-        /// Their baseline.
+        /// The texts' baseline.
         y: f64,
-        /// Their font size.
+        /// The texts' font size.
         size: f64,
-        /// Their colour.
+        /// The texts' colour.
         ink: Ink,
     },
 }
@@ -47,7 +47,7 @@ impl Shape {
 /// Shapes that belong together. A layer that is equal to the last one is not drawn again.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Layer {
-    /// It is the same from one layout to the next: `lane-3`.
+    /// The id is the same from one layout to the next: `lane-3`.
     pub id: String,
     /// From the back to the front.
     pub shapes: Rc<[Shape]>,

@@ -22,7 +22,7 @@ struct Sprite {
     wait_ms: f64,
     /// The scene has no place for it any more. It ends its way, and is gone.
     is_leaving: bool,
-    /// It was not at its place when the last scene was made.
+    /// The sprite was not at its place when the last scene was made.
     is_in_flight: bool,
 }
 

@@ -7,7 +7,7 @@ use std::fmt::Write;
 /// A picture as a list of shapes, from the back to the front.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Still {
-    /// Its width and its height.
+    /// The picture's width and its height.
     pub size: (f64, f64),
     /// All that it shows.
     pub shapes: Vec<Shape>,

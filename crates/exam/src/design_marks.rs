@@ -17,7 +17,7 @@ pub struct DesignMarks {
     pub verdicts: Vec<DemandVerdict>,
     /// The titles of the objections.
     pub objections: Vec<String>,
-    /// Its file with numbers for the names of its parts. A copy has the same, also with other names.
+    /// The design's file with numbers for the names of its parts. A copy has the same, also with other names.
     pub(crate) outline: String,
 }
 

@@ -17,7 +17,7 @@ pub const PREREQUISITES: &str = "Students should know what a server, a database 
 
 /// A part of the class.
 pub struct ClassPart {
-    /// Its heading.
+    /// The part's heading.
     pub title: &'static str,
     /// How long it takes.
     pub minutes: u32,

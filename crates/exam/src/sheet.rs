@@ -45,7 +45,7 @@ pub struct MarkColumn {
     pub place: usize,
     /// What its cells are about.
     pub kind: ColumnKind,
-    /// Its words.
+    /// The column's words.
     pub title: String,
     /// One for each row.
     pub marks: Vec<Mark>,

@@ -146,7 +146,7 @@ impl ExportJob {
 pub struct JobRunner {
     export: Option<Export>,
     exported_bytes: usize,
-    /// It keeps the healthy beginning of its last seed.
+    /// The examiner keeps the healthy beginning of its last seed.
     examiner: Option<(SentDesign, Examiner)>,
 }
 

@@ -18,7 +18,7 @@ pub const ONE: Weight = 1_000_000;
 pub struct Tally {
     /// The number of rows.
     pub rows: u64,
-    /// Their total weight, in millionths.
+    /// The rows' total weight, in millionths.
     pub weight: Weight,
 }
 

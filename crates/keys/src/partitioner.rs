@@ -8,7 +8,7 @@ use partitura_format::counted;
 /// The partitioner for the what-if metrics of a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Partitioner {
-    /// Its rule for keys.
+    /// The partitioner's rule for keys.
     pub hash: ClientHash,
     /// Why this partitioner is used.
     pub source: PartitionerSource,
@@ -19,7 +19,7 @@ pub struct Partitioner {
 pub enum PartitionerSource {
     /// The user chose it.
     Chosen,
-    /// It explains the partitions in the file.
+    /// The partitioner explains the partitions in the file.
     Recognised,
     /// The file does not show which partitioner wrote it.
     Assumed,

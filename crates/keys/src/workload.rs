@@ -21,7 +21,7 @@ pub struct Workload {
     pub exact: bool,
     /// The rows of these keys in the file, and their weight.
     pub covered: Tally,
-    /// Their weight as a part of the weight of all keys, in thousandths, rounded down.
+    /// The keys' weight as a part of the weight of all keys, in thousandths, rounded down.
     pub covered_permille: u32,
     /// The keys and rows that are not included.
     pub left_out: LeftOut,

@@ -18,11 +18,11 @@ pub struct Basis {
 /// How a part of a lesson is known.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Evidence {
-    /// It follows from the simulated protocol.
+    /// The part follows from the simulated protocol.
     Played,
     /// The real software did it. The text names the software and its version: `Kafka 4.4.0`.
     MeasuredOn(String),
-    /// It is put into the run, and is no result of it.
+    /// The part is put into the run, and is no result of it.
     Assumed,
 }
 

@@ -19,7 +19,7 @@ macro_rules! details {
             /// All details, in the order in which files and the editor list them.
             pub const ALL: [Self; [$($name),*].len()] = [$(Self::$variant),*];
 
-            /// Its name in files: `lag`.
+            /// The detail's name in files: `lag`.
             #[must_use]
             pub fn name(self) -> &'static str {
                 [$($name),*][self as usize]
@@ -100,7 +100,7 @@ impl Details {
         Self(self.0 | 1 << detail as u32)
     }
 
-    /// Its details, in the order of [`Detail::ALL`].
+    /// The set's details, in the order of [`Detail::ALL`].
     pub fn iter(self) -> impl Iterator<Item = Detail> {
         Detail::ALL.into_iter().filter(move |detail| self.has(*detail))
     }

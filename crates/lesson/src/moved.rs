@@ -6,7 +6,7 @@ include!(concat!(env!("OUT_DIR"), "/moved.rs"));
 /// A lesson that is gone.
 #[derive(Debug, PartialEq, Eq)]
 pub struct MovedLesson {
-    /// Its name in old links.
+    /// The lesson's name in old links.
     pub id: &'static str,
     /// For each of its steps, the lesson and the step that took its place. Steps count from 1. It is never empty.
     pub steps: &'static [(&'static str, usize)],

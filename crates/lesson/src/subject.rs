@@ -8,9 +8,9 @@ include!(concat!(env!("OUT_DIR"), "/subjects.rs"));
 /// A subject with its lessons and its practice questions.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Subject {
-    /// Its name in stored choices.
+    /// The subject's name in stored choices.
     pub id: &'static str,
-    /// Its heading.
+    /// The subject's heading.
     pub title: &'static str,
     /// In reading order, and never empty.
     pub lessons: &'static [ListedLesson],
@@ -21,7 +21,7 @@ pub struct Subject {
 /// What is known about a built-in lesson without its file.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ListedLesson {
-    /// Its name in links.
+    /// The lesson's name in links.
     pub id: &'static str,
     /// The question that it answers.
     pub question: &'static str,

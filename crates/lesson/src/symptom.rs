@@ -45,7 +45,7 @@ impl IntendedSymptom {
         Self::Stopped,
     ];
 
-    /// Its name in files, and the measures that count it.
+    /// The symptom's name in files, and the measures that count it.
     fn entry(self) -> (&'static str, &'static [&'static Measure]) {
         match self {
             Self::Skipped => (
@@ -80,7 +80,7 @@ impl IntendedSymptom {
         }
     }
 
-    /// Its name in files: `skipped`.
+    /// The symptom's name in files: `skipped`.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.entry().0
@@ -148,7 +148,7 @@ impl IntendedSymptoms {
         Self(self.0 | other.0)
     }
 
-    /// Its symptoms, in the order of [`IntendedSymptom::ALL`].
+    /// The set's symptoms, in the order of [`IntendedSymptom::ALL`].
     pub fn iter(self) -> impl Iterator<Item = IntendedSymptom> {
         IntendedSymptom::ALL
             .into_iter()

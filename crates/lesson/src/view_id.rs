@@ -67,12 +67,12 @@ impl ViewId {
         Self::MAIN[(index + if is_nearer { 1 } else { count - 1 }) % count]
     }
 
-    /// Its name in links, in lower case: `brokers`.
+    /// The view's name in links, in lower case: `brokers`.
     pub fn name(self) -> &'static str {
         self.row()[0]
     }
 
-    /// Its name on the screen: `Brokers`.
+    /// The view's name on the screen: `Brokers`.
     pub fn title(self) -> &'static str {
         self.row()[1]
     }

@@ -19,7 +19,7 @@ pub enum Given {
 pub struct Guess {
     /// From 0.
     pub step: usize,
-    /// It cannot be changed, except by *Undo*.
+    /// The answer cannot be changed, except by *Undo*.
     pub given: Given,
     /// Whether the explanation waits for the end of the clip. It does not after a link into the clip.
     pub(crate) is_watched: bool,

@@ -23,7 +23,7 @@ pub enum HeadlineTone {
 }
 
 impl HeadlineTone {
-    /// Its CSS class.
+    /// The tone's CSS class.
     pub fn name(self) -> &'static str {
         match self {
             Self::Bad => "bad",

@@ -17,7 +17,7 @@ pub struct Bucket {
 /// A sign on the timeline, for an event or an action.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mark {
-    /// Its place, in virtual time.
+    /// The mark's place, in virtual time.
     pub at_us: Micros,
     /// Decides its symbol and its colour.
     pub kind: MarkKind,

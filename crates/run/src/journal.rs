@@ -72,7 +72,7 @@ impl JournalHeader {
 /// An input of the run. It comes after everything else in its microsecond.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct JournalEntry {
-    /// Its virtual time.
+    /// The input's virtual time.
     pub at_us: Micros,
     /// The input.
     pub input: JournalInput,

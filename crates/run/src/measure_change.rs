@@ -17,11 +17,11 @@ const SMALL: u64 = 12;
 /// A measure of the whole run that has another value after a clip.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasureChange {
-    /// Its name in files.
+    /// The measure's name in files.
     pub name: String,
-    /// Its value at the start of the clip, in its unit.
+    /// The measure's value at the start of the clip, in its unit.
     pub before: u64,
-    /// Its value at the end.
+    /// The measure's value at the end.
     pub after: u64,
 }
 

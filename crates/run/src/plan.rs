@@ -15,9 +15,9 @@ pub const SEED: &str = "seed";
 /// An action of the person.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Action {
-    /// Its virtual time. It comes after all else in that microsecond.
+    /// The action's virtual time. It comes after all else in that microsecond.
     pub at_us: Micros,
-    /// It names its topic or group, unless that is the first one.
+    /// The action names its topic or group, unless that is the first one.
     pub command: Command,
 }
 

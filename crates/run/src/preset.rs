@@ -47,7 +47,7 @@ partitura_format::table! {
             "Crash a leader at the worst moment",
             "With acks=1, the leader acknowledges records while it is cut off from its followers. Then it dies."
         ],
-        /// It passes two retry topics, and ends in the dead letters.
+        /// The record passes two retry topics, and ends in the dead letters.
         BadRecord = ["Send a poison pill",
             "This record always fails. It passes two retry topics, and ends in the DLQ."],
         /// The same crash with `acks=1` and with `acks=all`.

@@ -20,12 +20,12 @@ pub enum DuePart {
 /// How the run moves in a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Motion {
-    /// It stands still.
+    /// The run stands still.
     #[default]
     Resting,
-    /// It moves at its speed.
+    /// The run moves at its speed.
     Playing,
-    /// It is on its way to a moment, as fast as it can.
+    /// The run is on its way to a moment, as fast as it can.
     Seeking,
 }
 

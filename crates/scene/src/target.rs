@@ -72,8 +72,8 @@ impl Target {
         }
     }
 
-    /// Its name as a lesson writes it, in the one plain form: `partition 3` also stands for `partition of ad-1`. A
-    /// broker has its place among the brokers in it, and not its id. `None` for a thing that no step can mark.
+    /// The target's name as a lesson writes it, in the one plain form: `partition 3` also stands for `partition of
+    /// ad-1`. A broker has its place among the brokers in it, and not its id. `None` for a thing that no step can mark.
     pub fn mark_name(self, palette: &Palette) -> Option<String> {
         Some(match self {
             Self::Partition(index) => format!("partition {index}"),

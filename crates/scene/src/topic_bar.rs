@@ -23,7 +23,7 @@ pub struct TopicEntry {
     is_internal: bool,
     /// Whether the page shows it.
     pub is_shown: bool,
-    /// Its worst symptom.
+    /// The topic's worst symptom.
     pub mark: Option<SymptomMark>,
     /// `3 partitions`.
     pub size: String,

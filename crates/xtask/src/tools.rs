@@ -28,7 +28,7 @@ pub(crate) const TRUNK: Tool = Tool {
     hot_crates: &[],
 };
 
-/// Its version must be exactly that of the crate in the app.
+/// The tool's version must be exactly that of the crate in the app.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",

@@ -43,7 +43,7 @@ pub fn open(context: &RunContext) {
     context.dispatch().set(LegendState { is_open: true });
 }
 
-/// It explains the signs of the open view.
+/// The legend explains the signs of the open view.
 #[partitura_component::component]
 pub fn Legend() -> Html {
     let (state, dispatch) = use_store::<LegendState>();

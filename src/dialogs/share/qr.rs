@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct QrOfferProps {
     pub link: AttrValue,
-    /// It is projected beside the code.
+    /// The task is projected beside the code.
     pub task: Task,
 }
 
@@ -76,7 +76,7 @@ pub fn only_here() -> Option<Html> {
     is_local.then(|| warning("This address works only on this computer. Publish the page for a class."))
 }
 
-/// It is black on white in both themes, because some scanners need that.
+/// The code is black on white in both themes, because some scanners need that.
 pub fn code(picture: &QrPicture) -> Html {
     let size = picture.size;
     html! {

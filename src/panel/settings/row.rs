@@ -51,7 +51,7 @@ pub struct SettingRow {
     draft: Option<String>,
     /// Whether the user has confirmed the draft.
     meant: bool,
-    /// Its drop-down list, if it has one.
+    /// The setting's drop-down list, if it has one.
     select: NodeRef,
 }
 

@@ -15,9 +15,10 @@ pub struct Brokers {
     pub count: Option<u32>,
     /// Whether a file declares the cluster, as a compose file does. It may not exist yet.
     pub is_declared: bool,
-    /// Their settings. Where the brokers of one file differ, this has the riskiest value. A later text replaces it.
+    /// The brokers' settings. Where the brokers of one file differ, this has the riskiest value. A later text replaces
+    /// it.
     pub settings: Settings,
-    /// Their version, if a text shows it.
+    /// The brokers' version, if a text shows it.
     pub version: Option<KafkaVersion>,
     /// Whether a `min.insync.replicas` above 1 is only in their own files. `false` if a text shows it in the file of a
     /// controller, or as the default of the cluster.
@@ -40,7 +41,7 @@ pub struct NodePool {
 /// What is known about one broker.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Broker {
-    /// Its `broker.rack`.
+    /// The broker's `broker.rack`.
     pub rack: Option<String>,
     /// Whether it runs, if a text lists the brokers that run, as `kcat -L` does.
     pub is_up: Option<bool>,
@@ -51,7 +52,7 @@ pub struct Broker {
 pub struct Controllers {
     /// How many there are.
     pub count: u32,
-    /// Their ids, if they are known. A controller with the id of a broker shares that broker's process.
+    /// The voters' ids, if they are known. A controller with the id of a broker shares that broker's process.
     pub ids: Vec<NodeNumber>,
     /// Without `ids`: how many of them share the process of a broker.
     pub combined: u32,

@@ -14,7 +14,8 @@ pub struct Client {
     pub name: String,
     /// The library, which decides the defaults and what is refused.
     pub library: ClientLibrary,
-    /// Its settings under the names of the Java client. Their role is [`Role::Producer`] or [`Role::Consumer`].
+    /// The client's settings under the names of the Java client. Their role is [`Role::Producer`] or
+    /// [`Role::Consumer`].
     pub settings: Settings,
     /// The number of consumers in one instance (`spring.kafka.listener.concurrency`).
     pub concurrency: Option<u32>,

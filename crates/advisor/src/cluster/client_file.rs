@@ -32,10 +32,10 @@ pub(crate) struct FileOrigin {
 /// How a file relates to the others.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FilePart {
-    /// It describes an application.
+    /// The file describes an application.
     #[default]
     Whole,
-    /// It has only settings for profiles, which add to a whole file.
+    /// The file has only settings for profiles, which add to a whole file.
     Profile,
     /// A few pasted lines, which change the last client.
     Lines,
@@ -44,7 +44,7 @@ pub(crate) enum FilePart {
 /// One thing that a file says about the clients of a role.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ClientFact {
-    /// It counts if all of these hold.
+    /// The fact counts if all of these hold.
     pub conditions: Vec<ProfileExpression>,
     pub role: Role,
     /// The client's name. `None` if all clients of the role share it.
@@ -60,7 +60,7 @@ pub(crate) struct ClientFact {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum ClientStatement {
     Exists,
-    /// It also has the facts of this name, which is then no client itself.
+    /// The client also has the facts of this name, which is then no client itself.
     Inherits(String),
     Setting(&'static str, Option<SettingValue>),
     Concurrency(Option<u32>),

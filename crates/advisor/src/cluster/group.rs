@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// What is known about a consumer group.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Group {
-    /// Its name. It is empty if the tool does not print it, as before Kafka 2.3.
+    /// The group's name. It is empty if the tool does not print it, as before Kafka 2.3.
     pub name: String,
-    /// Its state.
+    /// The group's state.
     pub state: GroupState,
     /// The number of its members, with the idle ones. `None` if the text has no members, as a table of offsets has
     /// none while the group rebalances.
@@ -27,12 +27,12 @@ pub struct Group {
 /// The state of a group.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum GroupState {
-    /// Its members have their partitions.
+    /// The group's members have their partitions.
     #[default]
     Stable,
-    /// It shares out its partitions.
+    /// The group shares out its partitions.
     Rebalancing,
-    /// It has no members.
+    /// The group has no members.
     Empty,
 }
 
@@ -48,7 +48,7 @@ pub struct PartitionOffsets {
     pub end: Option<u64>,
     /// The records between them. `None` if the group has committed nothing there.
     pub lag: Option<u64>,
-    /// Its owner. Members are numbered, so that no id of a client is kept.
+    /// The partition's owner. Members are numbered, so that no id of a client is kept.
     pub member: Option<u32>,
 }
 

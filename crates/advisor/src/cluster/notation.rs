@@ -63,9 +63,9 @@ pub enum Syntax {
 /// Text that a person copies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CodeBlock {
-    /// Its language in Markdown: `sh`, `yaml`, `properties`.
+    /// The block's language in Markdown: `sh`, `yaml`, `properties`.
     pub language: &'static str,
-    /// Its lines, without a line break at the end.
+    /// The block's lines, without a line break at the end.
     pub text: String,
 }
 

@@ -80,7 +80,7 @@ impl Role {
         }
     }
 
-    /// Its word on the screen.
+    /// The role's word on the screen.
     pub fn name(self) -> &'static str {
         match self {
             Role::Broker => "broker",
@@ -106,7 +106,7 @@ pub struct Settings {
 pub struct SettingValue {
     /// The value as the simulator writes it: `all` for `-1`, and `65536` for `64KB`.
     pub value: String,
-    /// Its name in the file, such as `spring.kafka.producer.acks`.
+    /// The setting's name in the file, such as `spring.kafka.producer.acks`.
     pub key: String,
     /// How that file writes settings.
     pub notation: Notation,
@@ -119,9 +119,9 @@ pub struct SettingValue {
 pub enum ValueOrigin {
     /// A file has it, or a tool says that it was set there.
     Written,
-    /// It is the default of a placeholder, as in `${ACKS:1}`. A variable can replace it.
+    /// The value is the default of a placeholder, as in `${ACKS:1}`. A variable can replace it.
     Placeholder,
-    /// It is the default of a library or an image, and differs from that of Kafka.
+    /// The value is the default of a library or an image, and differs from that of Kafka.
     Default,
     /// A tool or a log has printed it, and does not say where it was set.
     Printed,

@@ -14,8 +14,8 @@ pub struct Topic {
     pub replication_factor: Option<u32>,
     /// The partitions that the text lists, by their index. A topic that is only declared has none.
     pub partitions: Vec<Partition>,
-    /// Its settings. Their notation says where a cure must change them: with a tool, or in the file that owns the
-    /// topic.
+    /// The topic's settings. Their notation says where a cure must change them: with a tool, or in the file that owns
+    /// the topic.
     pub settings: Settings,
     /// Whether a setting that is missing has Kafka's default. `kafka-topics --describe` prints all others, also
     /// inherited ones. `kcat -L` prints none.
@@ -31,12 +31,12 @@ pub struct Topic {
 /// What is known about a partition.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Partition {
-    /// Its number.
+    /// The partition's number.
     pub index: u32,
-    /// Its leader.
+    /// The partition's leader.
     pub leader: Leader,
-    /// Its replicas in the order of the assignment, with those that a reassignment adds. Each is there once, and there
-    /// is at least one.
+    /// The partition's replicas in the order of the assignment, with those that a reassignment adds. Each is there
+    /// once, and there is at least one.
     pub replicas: Vec<NodeNumber>,
     /// The replicas that are in sync, if the text says that. All are in `replicas`, and so is the leader.
     pub isr: Option<Vec<NodeNumber>>,
@@ -54,7 +54,7 @@ pub enum Leader {
     /// The text does not say it, as a plan for a reassignment does not.
     #[default]
     Unknown,
-    /// It has none: the partition is offline.
+    /// The partition has none: the partition is offline.
     None,
     /// This broker leads it.
     Broker(NodeNumber),

@@ -97,16 +97,16 @@ pub enum Step {
 /// New replicas for one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Move {
-    /// Its number.
+    /// The partition's number.
     pub index: u32,
-    /// Its replicas now.
+    /// The partition's replicas now.
     pub before: Vec<NodeNumber>,
     /// The partition's replicas after the move: the present ones, and then the new ones.
     pub after: Vec<NodeNumber>,
 }
 
 impl Subject {
-    /// Its name in a sentence.
+    /// The subject's name in a sentence.
     pub fn label(self, cluster: &Cluster, state: &ClusterState) -> String {
         match self {
             Subject::Topic(index) => state.topics[index].name.as_str().to_owned(),

@@ -21,7 +21,7 @@ const NOTABLE_LAG: u64 = 1_000;
 /// One thing that the offsets or the leaders show.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Diagnosis {
-    /// Its kind.
+    /// The diagnosis's kind.
     pub cause: Cause,
     /// How bad it is.
     pub health: Health,
@@ -43,11 +43,11 @@ pub struct Diagnosis {
 pub enum Health {
     /// Something does not work.
     Broken,
-    /// It works badly, or one reading suggests that it does not work.
+    /// Something works badly, or one reading suggests that it does not work.
     Warning,
     /// All is well.
     Well,
-    /// It is worth knowing.
+    /// Something is worth knowing.
     Note,
 }
 

@@ -49,13 +49,13 @@ pub struct FailureRow {
 
 /// A column of the table.
 pub struct FailureColumn {
-    /// Its heading.
+    /// The column's heading.
     pub name: &'static str,
-    /// Its name in JSON.
+    /// The column's name in JSON.
     pub field: &'static str,
     /// Whether a partition in it is harmed.
     pub is_harm: bool,
-    /// Its cell in a row.
+    /// The column's cell in a row.
     pub cell: fn(&FailureRow) -> &PartitionList,
 }
 

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// A partition after a failure, once the controller has fenced the brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PartitionOutcome {
-    /// Its leader afterwards.
+    /// The partition's leader afterwards.
     pub leader: Option<NodeNumber>,
     /// Whether it had a leader, and has none now.
     pub goes_offline: bool,

@@ -13,7 +13,7 @@ const MAX_BROKERS: usize = 1_000;
 pub struct Zone {
     /// The `broker.rack` of its brokers, if one is known.
     pub name: Option<String>,
-    /// Its brokers, ascending.
+    /// The zone's brokers, ascending.
     pub brokers: Vec<NodeNumber>,
     /// Whether it was guessed from the placement.
     pub is_guess: bool,

@@ -11,7 +11,7 @@ use crate::cluster::CodeBlock;
 /// A change with its reason.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Instructions {
-    /// Its heading.
+    /// The change's heading.
     pub title: String,
     /// The reason.
     pub why: String,

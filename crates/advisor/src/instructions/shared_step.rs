@@ -12,7 +12,7 @@ use tiny_sort::stable::sort_by_key;
 pub(super) struct SharedStep<'r> {
     /// The steps of the first cure that has it.
     pub(super) steps: &'r [Step],
-    /// Its place among them.
+    /// The step's index among the shared steps.
     pub(super) place: usize,
     /// Empty if the step is about no topic.
     pub(super) topics: Vec<&'r TopicState>,

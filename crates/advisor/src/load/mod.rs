@@ -28,11 +28,11 @@ pub struct GroupLoad {
     pub topic: String,
     /// The state of the group.
     pub state: GroupState,
-    /// Its members, if that is known.
+    /// The group's members, if that is known.
     pub members: Option<u32>,
     /// The number of members without a partition.
     pub idle_members: u32,
-    /// Its last reading.
+    /// The group's last reading.
     pub offsets: OffsetTable,
     /// Whether that shows that no member has a partition of the topic, outside a rebalance.
     pub has_no_owner: bool,

@@ -24,13 +24,13 @@ pub struct Rates {
 /// What one member gets and commits in one topic, without the partitions in which it is stuck.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct MemberRates {
-    /// Its partitions.
+    /// The member's partitions.
     pub partitions: Vec<u32>,
     /// The records per second that come to them.
     pub written: f64,
     /// The records per second that it commits.
     pub committed: f64,
-    /// Their lag at the second reading.
+    /// The lag of the member's partitions at the second reading.
     pub lag: f64,
     /// Whether it keeps up.
     pub pace: Pace,
@@ -39,12 +39,12 @@ pub struct MemberRates {
 /// Whether a member keeps up.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Pace {
-    /// Its lag is small.
+    /// The member's lag is small.
     #[default]
     KeepsUp,
-    /// Its lag shrinks.
+    /// The member's lag shrinks.
     CatchesUp,
-    /// Its lag grows, or is large and stays.
+    /// The member's lag grows, or is large and stays.
     FallsBehind,
 }
 

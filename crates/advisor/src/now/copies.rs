@@ -6,7 +6,7 @@ use crate::state::{ClusterState, TopicOrigin};
 /// One broker with the numbers of its copies.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BrokerReplicas {
-    /// Its id.
+    /// The broker's id.
     pub id: NodeNumber,
     /// Whether it is known to be down.
     pub is_down: bool,

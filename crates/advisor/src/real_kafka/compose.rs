@@ -252,7 +252,7 @@ fn service(lines: &mut Lines, setup: &Setup, node: &Node) {
     lines.line("");
 }
 
-/// It waits for all brokers, because a new topic gets only those that are there.
+/// The service waits for all brokers, because a new topic gets only those that are there.
 fn topics_service(lines: &mut Lines, nodes: &[Node]) {
     let script = topics::NAME;
     lines.line(format_args!(

@@ -25,11 +25,11 @@ const LONGEST_STEM: usize = 200;
 /// One text file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DesignFile {
-    /// Its name, without a folder: `compose.yaml`. No two files have the same, in any case of their letters.
+    /// The file's name, without a folder: `compose.yaml`. No two files have the same, in any case of their letters.
     pub name: String,
     /// One sentence on what it is for.
     pub about: String,
-    /// Its lines, each with a line break.
+    /// The file's lines, each with a line break.
     pub text: String,
 }
 

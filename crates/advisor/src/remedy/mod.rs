@@ -40,7 +40,7 @@ struct Remedy {
     price: &'static str,
     command: Option<String>,
     settings: Cure,
-    /// They come one after the other, after the first reading.
+    /// The actions come one after the other, after the first reading.
     actions: Vec<String>,
 }
 
@@ -71,7 +71,7 @@ pub struct Advice {
 /// A cure after its runs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlayedCure {
-    /// Its name: `4 workers in each consumer`.
+    /// The cure's name: `4 workers in each consumer`.
     pub label: String,
     /// What it costs, in sentences.
     pub price: &'static str,
@@ -98,9 +98,9 @@ pub struct CureRun {
 pub enum Effect {
     /// The lag grows no more, or the leaders are even.
     Helps,
-    /// It is better, but not well.
+    /// The result is better, but not well.
     NotEnough,
-    /// It is about as bad as before, or worse.
+    /// The result is about as bad as before, or worse.
     DoesNotHelp,
 }
 

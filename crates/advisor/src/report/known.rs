@@ -20,7 +20,7 @@ pub struct SettingList {
 pub struct KnownSetting {
     /// Kafka's name.
     pub name: &'static str,
-    /// Its value.
+    /// The setting's value.
     pub value: String,
     /// Where it comes from, if that is not a line with the same name.
     pub source: Option<String>,

@@ -22,7 +22,7 @@ impl InputSection {
     /// The sections that a run cannot fill in.
     pub const ASSUMED: [Self; 3] = [Self::Margins, Self::Broker, Self::Partition];
 
-    /// Its heading.
+    /// The section's heading.
     pub fn title(self) -> &'static str {
         match self {
             Self::Load => "Load",
@@ -32,7 +32,7 @@ impl InputSection {
         }
     }
 
-    /// Its inputs, in the order of the table.
+    /// The section's inputs, in the order of the table.
     pub fn inputs(self) -> impl Iterator<Item = &'static SizingInput> {
         SizingInput::ALL.iter().filter(move |input| input.section == self)
     }
@@ -41,9 +41,9 @@ impl InputSection {
 /// One input: a row of the table.
 #[derive(Debug)]
 pub struct SizingInput {
-    /// Its field in [`SizingInputs`] and in JSON. With hyphens, it is the option of the command line.
+    /// The input's field in [`SizingInputs`] and in JSON. With hyphens, it is the option of the command line.
     pub name: &'static str,
-    /// Its words, with the unit.
+    /// The input's words, with the unit.
     pub label: &'static str,
     /// Where it is listed.
     pub section: InputSection,
@@ -53,7 +53,7 @@ pub struct SizingInput {
     pub max: f64,
     /// Whether it takes only whole numbers.
     pub is_whole: bool,
-    /// Its value if none is given.
+    /// The input's value if none is given.
     pub default: f64,
     /// Where the default comes from, or a hint. It may be empty. The name of the source completes the sentence.
     pub origin: &'static str,
@@ -148,7 +148,7 @@ impl SizingInput {
         value.ok_or_else(|| format!("Enter {}.", self.range()))
     }
 
-    /// Its value among the inputs.
+    /// The input's value among the inputs.
     pub fn get(&self, inputs: &SizingInputs) -> f64 {
         *(self.field)(&mut { *inputs })
     }

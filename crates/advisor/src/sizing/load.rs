@@ -99,7 +99,7 @@ impl PartitionNeed {
     /// In the order in which they are shown.
     pub const ALL: [Self; 3] = [Self::Work, Self::Reads, Self::Writes];
 
-    /// Its name inside a sentence.
+    /// The reason's name inside a sentence.
     pub fn name(self) -> &'static str {
         match self {
             Self::Work => "work",

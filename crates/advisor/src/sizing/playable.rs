@@ -62,7 +62,7 @@ impl PlayableRun {
         ))
     }
 
-    /// Its brokers. The scenario has three controllers, each in a broker's process.
+    /// The run's brokers. The scenario has three controllers, each in a broker's process.
     pub fn brokers(&self) -> u64 {
         self.size.brokers.max(3)
     }

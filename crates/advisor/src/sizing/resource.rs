@@ -36,7 +36,7 @@ impl BrokerResource {
         Self::Partitions,
     ];
 
-    /// Its name inside a sentence.
+    /// The limit's name inside a sentence.
     pub fn name(self) -> &'static str {
         match self {
             Self::Cpu => "CPU",

@@ -3,9 +3,9 @@
 /// A public document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SizingSource {
-    /// Its author or publisher.
+    /// The document's author or publisher.
     pub name: &'static str,
-    /// Its address.
+    /// The document's address.
     pub url: &'static str,
 }
 

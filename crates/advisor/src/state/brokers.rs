@@ -11,9 +11,9 @@ const MAX_MADE_UP: u32 = 1_000;
 /// The brokers of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BrokerStates {
-    /// Their ids, ascending. There is at least one.
+    /// The brokers' ids, ascending. There is at least one.
     pub ids: Vec<NodeNumber>,
-    /// Their number, if the texts show it.
+    /// The brokers' number, if the texts show it.
     pub count: Option<u32>,
     /// Whether all ids come from the texts.
     pub knows_ids: bool,
@@ -36,7 +36,7 @@ pub struct BrokerStates {
 /// The voters of a KRaft quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Quorum {
-    /// Their number.
+    /// The voters' number.
     pub size: u32,
     /// The brokers in whose process one of them runs, ascending.
     pub combined: Vec<NodeNumber>,
@@ -49,7 +49,7 @@ pub struct Quorum {
 /// What the partitions say about a broker. The greatest counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Evidence {
-    /// It has a copy, and nothing else is known.
+    /// The broker has a copy, and nothing else is known.
     Copy,
     OutOfSync,
     Runs,

@@ -8,21 +8,21 @@ use std::borrow::Cow;
 /// A topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TopicState {
-    /// Its name.
+    /// The topic's name.
     pub name: String,
     /// Where its placement comes from.
     pub origin: TopicOrigin,
-    /// Its partitions by their index, at least one. A filtered output gives only some.
+    /// The topic's partitions by their index, at least one. A filtered output gives only some.
     pub partitions: Vec<PartitionNow>,
     /// The number of all its partitions, if that is known.
     pub partition_count: Option<u32>,
-    /// Its replication factor, if that is known. Single partitions can have another number of copies.
+    /// The topic's replication factor, if that is known. Single partitions can have another number of copies.
     pub replication_factor: Option<u32>,
-    /// Its `min.insync.replicas`, own or inherited, if that is known.
+    /// The topic's `min.insync.replicas`, own or inherited, if that is known.
     pub min_isr: Option<u32>,
     /// Whether it has `unclean.leader.election.enable=true`.
     pub is_unclean: bool,
-    /// Its `retention.ms`, if that is known and deletes records.
+    /// The topic's `retention.ms`, if that is known and deletes records.
     pub retention_ms: Option<u64>,
     /// The topic's `retention.bytes`, if that is known and deletes records.
     pub retention_bytes: Option<u64>,
@@ -44,11 +44,11 @@ pub enum TopicOrigin {
 /// A partition at the moment of the paste.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PartitionNow {
-    /// Its number.
+    /// The partition's number.
     pub index: u32,
-    /// Its leader. `None` if it is offline.
+    /// The partition's leader. `None` if it is offline.
     pub leader: Option<NodeNumber>,
-    /// Its replicas in the order of the assignment, with those that a reassignment adds.
+    /// The partition's replicas in the order of the assignment, with those that a reassignment adds.
     pub replicas: Vec<NodeNumber>,
     /// The replicas that are in sync. Of an offline partition, older brokers keep the last one.
     pub isr: Vec<NodeNumber>,
@@ -63,7 +63,7 @@ pub struct PartitionNow {
 }
 
 impl TopicState {
-    /// Its `min.insync.replicas`, or else Kafka's default.
+    /// The topic's `min.insync.replicas`, or else Kafka's default.
     pub fn minimum(&self) -> usize {
         self.min_isr.unwrap_or(1) as usize
     }

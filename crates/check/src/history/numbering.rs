@@ -67,11 +67,11 @@ struct Known {
 /// How a committed batch relates to the producer's earlier ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Follows {
-    /// It continues them.
+    /// The batch continues them.
     Directly,
-    /// It starts a new epoch, in which earlier records may be repeated.
+    /// The batch starts a new epoch, in which earlier records may be repeated.
     InNewEpoch,
-    /// Its leader did not know the producer, so nothing can be checked before the next epoch.
+    /// The batch's leader did not know the producer, so nothing can be checked before the next epoch.
     Unchecked,
 }
 

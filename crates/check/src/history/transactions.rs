@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) struct Part {
     pub(crate) partition: PartitionId,
     pub(crate) producer_id: ProducerId,
-    /// Its batches; at least one.
+    /// The part's batches; at least one.
     pub(crate) batches: Vec<LogEntry>,
 }
 

@@ -47,7 +47,7 @@ impl Theme {
         Self::Clients,
     ];
 
-    /// Its name in reports.
+    /// The theme's name in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

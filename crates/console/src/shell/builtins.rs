@@ -10,7 +10,7 @@ use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::parse_action_for;
 
-/// Their names, for Tab.
+/// The built-in commands' names, for Tab.
 pub(crate) const BUILTINS: &str = "act awk cat cd cut date docker echo export grep head help kubectl link ls printf \
     pwd \
     sed seq sleep sort tail tee timeout tr uniq watch wc xargs";

@@ -36,10 +36,10 @@ pub(super) struct Process {
 }
 
 enum State {
-    /// It starts at this time.
+    /// The process starts at this time.
     Due(Micros),
     Runs(Box<dyn Job>),
-    /// It has made its changes, and waits for the answer: until its broker has the metadata up to `offset`.
+    /// The process has made its changes, and waits for the answer: until its broker has the metadata up to `offset`.
     Awaits {
         status: i32,
         offset: Offset,

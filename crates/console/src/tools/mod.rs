@@ -34,7 +34,7 @@ pub(crate) struct Tool {
     pub(crate) name: &'static str,
     /// What it is for, in a few words.
     pub(crate) about: &'static str,
-    /// Its [options](crate::options::Spec), one on each line. Other lines only appear in the help.
+    /// The tool's [options](crate::options::Spec), one on each line. Other lines only appear in the help.
     pub(crate) options: &'static str,
     /// Set if it reads its words itself, as the tools with subcommands do.
     pub(crate) syntax: Option<&'static Syntax>,

@@ -30,7 +30,7 @@ pub struct TerminalWindow {
 /// What a line means for the window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AfterLine {
-    /// It stays open.
+    /// The window stays open.
     Stay,
     /// The line was `exit`.
     Close,
@@ -39,9 +39,9 @@ pub enum AfterLine {
 /// A file that was dropped on the window.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DroppedFile {
-    /// Its content.
+    /// The file's content.
     Text(String),
-    /// It has more than [`DroppedFile::MAX_BYTES`], and was not read.
+    /// The file has more than [`DroppedFile::MAX_BYTES`], and was not read.
     TooLarge,
     /// The browser could not read it, as happens with a folder.
     Unreadable,

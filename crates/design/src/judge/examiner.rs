@@ -51,7 +51,7 @@ pub struct Finding {
 /// A flaw that is above its limit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FlawReport {
-    /// Its kind.
+    /// The flaw's kind.
     pub flaw: Flaw,
     /// A number of records, or microseconds.
     pub amount: u64,
@@ -64,7 +64,7 @@ pub struct FlawReport {
     pub still_waits: bool,
     /// Why it is there.
     pub cause: Cause,
-    /// Its amount at the start of the run, and after each quarter of a second.
+    /// The flaw's amount at the start of the run, and after each quarter of a second.
     pub course: Vec<u64>,
 }
 

@@ -75,7 +75,7 @@ impl Design {
         })
     }
 
-    /// Its setup without the times that the challenge has shortened.
+    /// The design's setup without the times that the challenge has shortened.
     #[must_use]
     pub fn for_real_kafka(&self) -> Setup {
         let mut setup = self.setup.clone();

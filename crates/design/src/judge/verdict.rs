@@ -14,9 +14,9 @@ use std::cmp::Reverse;
 pub enum DemandState {
     /// Runs are still to come, and none has failed.
     Open,
-    /// It holds in all its runs.
+    /// The demand holds in all its runs.
     Met,
-    /// It fails in at least one.
+    /// The demand fails in at least one.
     Failed,
 }
 
@@ -30,7 +30,7 @@ pub struct DemandVerdict {
     pub metric: String,
     /// The rest of the sentence.
     pub rest: String,
-    /// Its runs so far.
+    /// The demand's runs so far.
     pub runs: usize,
     /// The number of runs in which the demand fails.
     pub failed_runs: usize,

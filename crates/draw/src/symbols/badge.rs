@@ -5,7 +5,7 @@ use crate::{Ink, Point, Rect, Shape, text_at};
 /// A few words in a frame of their colour: an office, a state, a symptom.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Badge {
-    /// Its words.
+    /// The badge's words.
     pub text: String,
     /// The colour of the words and of the frame.
     pub ink: Ink,
@@ -32,12 +32,12 @@ impl Badge {
         text_at(0.0, 0.0, Self::SIZE, &self.text).strong().width() + 9.0
     }
 
-    /// Its frame, which begins at that point and is centred on its height.
+    /// The badge's frame, which begins at that point and is centred on its height.
     pub fn frame(&self, left: Point) -> Rect {
         Rect::new(left.x, left.y - Self::HEIGHT / 2.0, self.width(), Self::HEIGHT)
     }
 
-    /// Its shapes in the same place.
+    /// The badge's shapes in the same place.
     pub fn shapes(&self, left: Point) -> [Shape; 2] {
         let frame = self.frame(left);
         let (ground, letters) = if self.is_filled {

@@ -6,17 +6,17 @@ use std::f64::consts::TAU;
 /// How a consumer is doing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mood {
-    /// It reads its partitions.
+    /// The consumer reads its partitions.
     Works,
-    /// It has no partition.
+    /// The consumer has no partition.
     Spare,
-    /// It waits for its group.
+    /// The consumer waits for its group.
     Waits,
-    /// Its process is there, but does not poll.
+    /// The consumer's process is there, but does not poll.
     Hangs,
-    /// It has ended in good order.
+    /// The consumer has ended in good order.
     Closed,
-    /// Its process was killed.
+    /// The consumer's process was killed.
     Crashed,
 }
 
@@ -30,7 +30,7 @@ pub struct Consumer {
     pub number: Option<u8>,
     /// How it is doing.
     pub mood: Mood,
-    /// It needs more time for a record than the others. A snail takes the place of the person.
+    /// The consumer needs more time for a record than the others. A snail takes the place of the person.
     pub is_slow: bool,
     /// The share of the ring that is full, from 0 to 1; `None` if there is nothing to measure.
     pub busy: Option<f64>,
@@ -68,7 +68,7 @@ impl Consumer {
         }
     }
 
-    /// Its symbol.
+    /// The consumer's symbol.
     pub fn shapes(&self, centre: Point, radius: f64) -> Vec<Shape> {
         let mut shapes = self.ring(centre, radius, self.ink());
         shapes.extend(self.inside(centre, radius));

@@ -60,7 +60,7 @@ pub struct ConsumerCard {
     pub symbol: Consumer,
     /// `Consumer 2`.
     pub name: String,
-    /// Its state in words, unless it simply works.
+    /// The consumer's state in words, unless it simply works.
     pub notice: Option<String>,
     /// What is left of the timeout in its symbol, in words.
     pub timeout: Option<String>,

@@ -5,13 +5,13 @@ use crate::{Ink, PathData, Point, Shape};
 /// Whether the wearer of a crown rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rule {
-    /// It does.
+    /// The wearer rules.
     Rules,
-    /// It should, but does not answer. Its crown is hollow and tilted.
+    /// The wearer should, but does not answer. Its crown is hollow and tilted.
     Toppled,
-    /// It has ruled before.
+    /// The wearer has ruled before.
     Former,
-    /// It has not heard that another one rules.
+    /// The wearer has not heard that another one rules.
     Claims,
 }
 
@@ -32,7 +32,7 @@ pub fn crown(centre: Point, width: f64, rule: Rule) -> Shape {
     }
 }
 
-/// Its outline, for a small symbol in another colour.
+/// The crown's outline, for a small symbol in another colour.
 pub fn crown_outline(centre: Point, width: f64) -> PathData {
     tilted(centre, width, 0.0)
 }

@@ -32,7 +32,7 @@ impl Pile {
         Self { tiles, pitch, bar }
     }
 
-    /// It grows with each record, and never reaches the end of the lane.
+    /// The length grows with each record, and never reaches the end of the lane.
     pub fn length(&self, records: u64) -> f64 {
         let pressed = records.saturating_sub(self.tiles) as f64;
         records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)

@@ -18,7 +18,7 @@ pub enum SessionState {
     Alive,
     /// No heartbeat arrives, so its time runs out.
     Expiring,
-    /// Its time has run out.
+    /// The session's time has run out.
     Over,
     /// There is no one to count its time.
     Unwatched,

@@ -10,7 +10,7 @@ pub struct Stack {
     across: u64,
     /// The distance from one square to the next.
     pitch: f64,
-    /// It grows column by column from the right instead.
+    /// The stack grows column by column from the right instead.
     is_lying: bool,
 }
 

@@ -30,40 +30,40 @@ pub struct TileId {
 pub enum RecordLook {
     /// Nothing is special about it.
     Plain,
-    /// Its reader has passed it, and it stays in its log.
+    /// The record's reader has passed it, and it stays in its log.
     Read,
-    /// It is read, or was read, for the second time.
+    /// The record is read, or was read, for the second time.
     Again,
-    /// It was read after a later one.
+    /// The record was read after a later one.
     Late,
-    /// It was committed, and never processed.
+    /// The record was committed, and never processed.
     Skipped,
-    /// Its last attempt has failed.
+    /// The record's last attempt has failed.
     Failed,
-    /// It is in the dead letters.
+    /// The record is in the dead letters.
     Dead,
     /// A member of a share group holds it.
     Acquired(u8),
     /// Consumers may not read it yet: it is above the high watermark, or its transaction is open.
     Uncommitted,
-    /// Its transaction was aborted, or its log is about to drop it.
+    /// The record's transaction was aborted, or its log is about to drop it.
     Void,
-    /// It was acknowledged, and the leader does not have it.
+    /// The record was acknowledged, and the leader does not have it.
     Lost,
-    /// It has no value, and deletes its key.
+    /// The record has no value, and deletes its key.
     Tombstone,
-    /// It is no record, only a key.
+    /// The tile is no record, only a key.
     Typed,
 }
 
 /// The name of a record of the story.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordTitle {
-    /// They stand beside it, unless they are empty.
+    /// The text beside the record, unless it is empty.
     pub words: String,
     /// Whether a step of the lesson has written the words.
     pub is_label: bool,
-    /// Its place among the named records in the order of sending, from 1; `None` if it is the only one.
+    /// The record's place among the named records in the order of sending, from 1; `None` if it is the only one.
     pub rank: Option<usize>,
 }
 
@@ -76,7 +76,7 @@ pub struct Travel {
     pub came: (usize, f64),
     /// The points that it has passed, if its stops are the points of one route.
     pub route: Vec<Point>,
-    /// It has a long way, and little time for it.
+    /// The tile has a long way, and little time for it.
     pub hurries: bool,
 }
 
@@ -85,21 +85,21 @@ pub struct Travel {
 pub struct Tile {
     /// No other tile of the picture has it.
     pub id: TileId,
-    /// Its place.
+    /// The tile's place.
     pub rect: Rect,
-    /// Its letters and its colour.
+    /// The tile's letters and its colour.
     pub mark: KeyMark,
-    /// Its offset. It stands below the letters, or in their place if the tile is too low for both.
+    /// The tile's offset. It stands below the letters, or in their place if the tile is too low for both.
     pub offset: Option<u64>,
-    /// Its state.
+    /// The tile's state.
     pub look: RecordLook,
-    /// It is not of the story, and steps back.
+    /// The tile is not of the story, and steps back.
     pub is_quiet: bool,
-    /// Its name, if it is of the story.
+    /// The tile's name, if it is of the story.
     pub title: Option<RecordTitle>,
     /// The share of its wait that is left, from 0 to 1. It is a ring around it.
     pub timer: Option<f64>,
-    /// Its fields. They stand out on the right of its place.
+    /// The tile's fields. They stand out on the right of its place.
     pub pegs: Vec<Peg>,
     /// The frame of its name, and the words that fit into it.
     pub callout: Option<(Rect, String)>,
@@ -107,7 +107,7 @@ pub struct Tile {
     pub travel: Option<Travel>,
     /// The batch in which it waits. The tiles of a batch lie on top of each other, and set off one after the other.
     pub batch: Option<u16>,
-    /// It has no place of its own, and vanishes into the bar of a pile.
+    /// The tile has no place of its own, and vanishes into the bar of a pile.
     pub merges: bool,
 }
 
@@ -148,7 +148,7 @@ impl Tile {
         self
     }
 
-    /// It steps back, or does not.
+    /// Makes the tile step back, if the condition holds.
     pub fn quiet_if(self, is_quiet: bool) -> Self {
         Self { is_quiet, ..self }
     }

@@ -20,11 +20,11 @@ pub enum PegForm {
 /// A peg, or a socket, at an upright edge.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Peg {
-    /// Its outline.
+    /// The peg's outline.
     pub form: PegForm,
     /// How far its middle is below the top of the edge, in pixels.
     pub below: f64,
-    /// Its length and its height, in pixels.
+    /// The peg's length and its height, in pixels.
     pub size: f64,
 }
 

@@ -23,9 +23,9 @@ pub(super) fn em(letter: char) -> f64 {
 /// A text on a tile.
 struct Line {
     text: String,
-    /// Its font size.
+    /// The text's font size.
     size: f64,
-    /// Its centre line.
+    /// The text's centre line.
     y: f64,
 }
 
@@ -212,7 +212,7 @@ impl Tile {
         }
     }
 
-    /// Its name, with a line to the record.
+    /// The tile's name, with a line to the record.
     pub fn name_shapes(&self) -> Vec<Shape> {
         let Some((frame, text)) = &self.callout else {
             return Vec::new();

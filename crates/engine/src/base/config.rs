@@ -74,7 +74,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    /// Its name in files and messages.
+    /// The scope's name in files and messages.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

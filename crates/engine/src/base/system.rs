@@ -42,7 +42,7 @@ impl System {
         self as u8 <= Self::Mirror as u8
     }
 
-    /// Its name in a sentence.
+    /// The system's name in a sentence.
     pub fn title(self) -> &'static str {
         match self {
             Self::Service => "the service",

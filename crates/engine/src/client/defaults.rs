@@ -308,7 +308,7 @@ pub(crate) enum Quirk {
     ConsumerEnds,
     /// After its first missing permission, an idempotent producer fails each record.
     ProducerEnds,
-    /// It only logs a failed authentication, and tries again. Records wait.
+    /// The library only logs a failed authentication, and tries again. Records wait.
     WaitsForAuthentication,
     /// A refused heartbeat or commit is an error at once. The member drops its partitions, and joins again.
     RejoinsWhenRefused,

@@ -235,12 +235,12 @@ impl Batch {
         self.extras.as_ref()?.delete_horizon
     }
 
-    /// Its compression.
+    /// The batch's compression.
     pub fn codec(&self) -> Codec {
         self.codec
     }
 
-    /// Its format, for the parts of a batch that is split. Kafka resets its estimate for them.
+    /// The batch's format, for the parts of a batch that is split. Kafka resets its estimate for them.
     pub fn format(&self) -> BatchFormat {
         BatchFormat {
             codec: self.codec,

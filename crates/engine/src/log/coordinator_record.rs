@@ -44,7 +44,7 @@ pub enum CoordinatorRecord {
     Transaction {
         /// The transactional id.
         id: Arc<str>,
-        /// Its state; `None` deletes the id.
+        /// The transactional id's state; `None` deletes the id.
         metadata: Option<TransactionMetadata>,
     },
     /// The group's other keys without values: deletes the group.

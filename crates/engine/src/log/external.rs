@@ -17,17 +17,17 @@ pub struct PayloadId(pub u64);
 /// A batch of a real client, without its values and headers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExternalBatch {
-    /// Its bytes.
+    /// The batch's bytes.
     pub payload: PayloadId,
     /// The numbers of an idempotent producer.
     pub sequence: Option<BatchSequence>,
     /// Whether it belongs to a transaction.
     pub is_transactional: bool,
-    /// Its compression.
+    /// The batch's compression.
     pub codec: Codec,
-    /// Its size as it was sent, in bytes.
+    /// The batch's size as it was sent, in bytes.
     pub size_bytes: u32,
-    /// Its size without compression.
+    /// The batch's size without compression.
     pub plain_bytes: u32,
     /// The time that its records count from, in ms since 1970.
     pub base_timestamp_ms: i64,
@@ -114,7 +114,7 @@ fn length(bytes: &[u8]) -> u32 {
 /// What a [`Batch`] keeps of a real one. Its list is in the order before compaction.
 #[derive(Debug)]
 pub struct Payload {
-    /// Its bytes.
+    /// The batch's bytes.
     pub id: PayloadId,
     /// Tells the batch from all others, except from its retries by an idempotent producer.
     pub(crate) digest: u64,
@@ -136,7 +136,7 @@ impl Payload {
 
 /// The names that a world gives a real record.
 pub(crate) struct RecordIdentity {
-    /// Its key, or what stands for a key that the dictionary lacks, or for none.
+    /// The record's key, or what stands for a key that the dictionary lacks, or for none.
     pub(crate) subject: KeyId,
     pub(crate) sequence: u32,
     pub(crate) is_other_key: bool,

@@ -27,7 +27,7 @@ pub struct RemoteSegment {
     pub segment: Segment,
     /// The offset after it.
     pub end: Offset,
-    /// Its batches.
+    /// The segment's batches.
     pub entries: Vec<LogEntry>,
     /// The leader epochs of that leader's log.
     pub(super) epochs: LeaderEpochs,
@@ -54,7 +54,8 @@ impl RemoteSegment {
         (self.segment.base..self.end).contains(&offset) && self.epoch_at(offset) == epoch
     }
 
-    /// Its leader may have forgotten the epochs before its log start offset, so the batch itself counts first.
+    /// The segment's leader may have forgotten the epochs before its log start offset, so the batch itself counts
+    /// first.
     pub(super) fn epoch_at(&self, offset: Offset) -> Option<LeaderEpoch> {
         let index = self.entries.partition_point(|entry| entry.end_offset() <= offset);
         let entry = self.entries.get(index).filter(|entry| entry.base_offset <= offset);

@@ -11,7 +11,7 @@ named! {
         StartOffset = "the log start offset",
         /// The log is large enough without it.
         Size = "retention.bytes",
-        /// Its youngest record is too old.
+        /// The segment's youngest record is too old.
         Time = "retention.ms",
     }
 }
@@ -21,7 +21,7 @@ named! {
 pub struct Deletion {
     /// Number of segments.
     pub segments: u32,
-    /// Their batches.
+    /// The segments' batches.
     pub entries: Vec<LogEntry>,
     /// For each of them: whether its transaction was aborted. The log does not know that any more.
     pub are_aborted: Vec<bool>,

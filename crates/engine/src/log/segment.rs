@@ -12,7 +12,7 @@ const TIME_ENTRY_BYTES: u32 = 12;
 /// the next segment.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Segment {
-    /// Its first possible offset, which names its files.
+    /// The segment's first possible offset, which names its files.
     pub base: Offset,
     /// Size of its batches.
     pub bytes: u32,

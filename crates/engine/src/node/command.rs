@@ -11,19 +11,19 @@ use std::sync::Arc;
 /// What happens to a consumer of Kafka, and so to the consumer in the same place of each other broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConsumerFault {
-    /// Its process starts.
+    /// The consumer's process starts.
     Start,
-    /// Its process ends.
+    /// The consumer's process ends.
     Crash,
-    /// Its process ends for good. A later consumer in its place is another one.
+    /// The consumer's process ends for good. A later consumer in its place is another one.
     Retire,
-    /// Its process is frozen, or continues.
+    /// The consumer's process is frozen, or continues.
     Freeze(bool),
-    /// Its application hangs, or continues.
+    /// The consumer's application hangs, or continues.
     Stall(bool),
-    /// It needs this time for each record; `None` restores the setting.
+    /// The consumer needs this time for each record; `None` restores the setting.
     Slow(Option<Micros>),
-    /// It wants to read everything again.
+    /// The consumer wants to read everything again.
     Rewind,
 }
 

@@ -11,7 +11,7 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 pub struct DescribedConfig {
     /// Kafka's name.
     pub name: String,
-    /// Its value; `null` for a config of a broker that has none.
+    /// The config's value; `null` for a config of a broker that has none.
     pub value: String,
     /// Source, name and value of each config that could give the value. The first one does.
     pub synonyms: Vec<(&'static str, String, String)>,
@@ -40,7 +40,7 @@ impl DescribedConfig {
 pub struct ConfigSources<'a> {
     /// The broker's metadata, with the dynamic configs.
     pub image: &'a MetadataImage,
-    /// It stands for the broker's file.
+    /// The setup stands for the broker's file.
     pub setup: &'a Setup,
 }
 

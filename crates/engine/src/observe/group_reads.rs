@@ -8,7 +8,7 @@ use crate::sim::Focus;
 /// identity, in whichever region the group has read it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupReads {
-    /// Its `group.id`.
+    /// The group's `group.id`.
     pub group: String,
     /// Whether it is a share group.
     pub is_share: bool,

@@ -6,7 +6,7 @@ use crate::sim::World;
 /// A node with a copy of the metadata log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct QuorumReplica {
-    /// Its `node.id`.
+    /// The node's `node.id`.
     pub id: u32,
     /// The end of its copy; -1 before its first fetch from this leader.
     pub log_end: i64,

@@ -54,11 +54,11 @@ pub struct TierView {
 /// A failed record at its current place.
 #[derive(Debug, Clone, Copy)]
 pub struct FailedView {
-    /// Its partition.
+    /// The record's partition.
     pub partition: u16,
-    /// Its offset.
+    /// The record's offset.
     pub offset: Offset,
-    /// Its key.
+    /// The record's key.
     pub key: Option<KeyId>,
     /// The subject of the record.
     pub subject: KeyId,

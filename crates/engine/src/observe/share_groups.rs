@@ -15,7 +15,7 @@ pub struct ShareGroupView {
     pub coordinator: Option<BrokerId>,
     /// The group epoch; 0 before the first member has joined.
     pub epoch: u32,
-    /// Its consumers, ascending.
+    /// The group's consumers, ascending.
     pub members: Vec<ShareMemberView>,
     /// The group's state in each partition of the topic that it has read, ascending.
     pub partitions: Vec<SharePartitionView>,
@@ -64,9 +64,9 @@ pub struct SharePartitionView {
 /// A record between the start and the end of the window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SharedRecordView {
-    /// Its offset.
+    /// The record's offset.
     pub offset: Offset,
-    /// Its state.
+    /// The record's state.
     pub state: RecordState,
     /// Delivery count.
     pub delivery_count: u16,

@@ -20,7 +20,7 @@ pub struct ClusterView {
     pub partitions: Vec<PartitionView>,
     /// The brokers, ascending.
     pub brokers: Vec<BrokerView>,
-    /// Their ids, for texts.
+    /// The brokers' ids, for texts.
     pub broker_ids: BrokerIds,
     /// The replicas, by partition and then in the order of assignment.
     pub replicas: Vec<ReplicaView>,
@@ -187,15 +187,15 @@ pub struct TruncationView {
 /// A controller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControllerView {
-    /// Its number.
+    /// The controller's number.
     pub number: u8,
     /// The broker that shares its process.
     pub with_broker: Option<BrokerId>,
     /// State of its process.
     pub process: ProcessState,
-    /// Its role in the quorum, as it sees itself.
+    /// The controller's role in the quorum, as it sees itself.
     pub role: QuorumRole,
-    /// Its quorum epoch.
+    /// The controller's quorum epoch.
     pub epoch: QuorumEpoch,
     /// End offset of its metadata log.
     pub log_end: Offset,
@@ -211,9 +211,9 @@ impl ReplicaView {
 /// A record in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RecordView {
-    /// Its offset.
+    /// The record's offset.
     pub offset: Offset,
-    /// Its key.
+    /// The record's key.
     pub key: Option<KeyId>,
     /// The subject of the record.
     pub subject: KeyId,
@@ -253,7 +253,7 @@ pub struct ProducerView {
 pub struct LastSentView {
     /// Time of `send()`.
     pub at_us: Micros,
-    /// Its key.
+    /// The record's key.
     pub key: Option<KeyId>,
     /// The subject of the record.
     pub subject: KeyId,
@@ -268,7 +268,7 @@ pub struct ConsumerView {
     pub node: NodeId,
     /// The `client.id` of a real client; `None` for a simulated consumer.
     pub client_id: Option<Arc<str>>,
-    /// Its group.
+    /// The consumer's group.
     pub group: GroupId,
     /// State of its process.
     pub process: ProcessState,
@@ -342,7 +342,7 @@ pub struct MemberView {
     pub consumer: u8,
     /// The `client.id` of a real client; `None` for a simulated consumer.
     pub client_id: Option<Arc<str>>,
-    /// Its member id.
+    /// The member's member id.
     pub id: MemberId,
     /// `group.instance.id` of a static member.
     pub instance_id: Option<InstanceId>,

@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// An ACL that a client needs, and what for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RequiredAcl {
-    /// It allows one operation to the client's user.
+    /// The ACL allows one operation to the client's user.
     pub acl: Acl,
     /// What the user does with it, as the rest of a sentence: `writes its results`.
     pub purpose: &'static str,

@@ -23,7 +23,7 @@ pub enum ProcessState {
     DiskLost,
     /// Suspended (SIGSTOP).
     Paused,
-    /// Its machine has no power.
+    /// The machine of the process has no power.
     PoweredOff,
     /// A broker that was taken out of the cluster.
     Removed,

@@ -77,12 +77,12 @@ pub struct CreatableTopic {
     pub replication_factor: Option<u8>,
     /// The replicas of each partition, if the administrator places them. Then both numbers are `None`.
     pub replicas: Vec<Vec<BrokerId>>,
-    /// Its own configs: names and values.
+    /// The topic's own configs: names and values.
     pub configs: Vec<(Arc<str>, Arc<str>)>,
 }
 
 impl CreatableTopic {
-    /// Its configs as entries of its resource.
+    /// The topic's configs as entries of its resource.
     pub(crate) fn config_entries(&self) -> Vec<ConfigEntry> {
         let resource: Arc<str> = format!("topics/{}", self.name).into();
         let entry = |(name, value): &(Arc<str>, Arc<str>)| ConfigEntry {

@@ -277,9 +277,9 @@ pub struct NewTopic {
     pub replication_factor: u8,
     /// The replicas of each partition, if the administrator places them.
     pub replicas: Vec<Vec<BrokerId>>,
-    /// Its own `min.insync.replicas`.
+    /// The topic's own `min.insync.replicas`.
     pub min_insync_replicas: Option<u8>,
-    /// Its own `unclean.leader.election.enable`.
+    /// The topic's own `unclean.leader.election.enable`.
     pub unclean: Option<bool>,
     /// The settings of its logs.
     pub log: LogConfig,

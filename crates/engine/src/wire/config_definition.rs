@@ -7,7 +7,7 @@
 pub struct ConfigDefinition {
     /// Kafka's name.
     pub name: &'static str,
-    /// Its `ConfigDef.Type`, such as `LONG`.
+    /// The config's `ConfigDef.Type`, such as `LONG`.
     pub kind: &'static str,
     /// The default value.
     pub default: &'static str,

@@ -14,7 +14,7 @@ pub struct ConfigEntry {
     pub resource: Arc<str>,
     /// Kafka's name of the config.
     pub name: Arc<str>,
-    /// Its value; `None` deletes it.
+    /// The config's value; `None` deletes it.
     pub value: Option<Arc<str>>,
 }
 

@@ -11,7 +11,7 @@ use crate::base::{Assignment, ErrorCode, MemberId, PartitionId};
 /// A partition that was taken out of a request.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct RefusedPartition {
-    /// Its place in the request.
+    /// The partition's place in the request.
     pub(crate) place: usize,
     pub(crate) partition: PartitionId,
     pub(crate) error: ErrorCode,

@@ -19,7 +19,7 @@ pub struct SocketId(pub u32);
 /// What a real client does.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum ExternalInput {
-    /// It is about to send its first request on a connection.
+    /// The client is about to send its first request on a connection.
     Open {
         /// The connection.
         socket: SocketId,
@@ -28,14 +28,14 @@ pub enum ExternalInput {
         /// Connections with the same `client.id` count as one client.
         client_id: Arc<str>,
     },
-    /// It sends a request. Responses come in the order of the requests. A write with `acks=0` gets none.
+    /// The client sends a request. Responses come in the order of the requests. A write with `acks=0` gets none.
     Request(SocketId, ExternalRequest),
     /// The connection is gone, whichever side has closed it.
     Close(SocketId),
-    /// It has authenticated as this user, or has failed to. The gateway has checked its password.
+    /// The client has authenticated as this user, or has failed to. The gateway has checked its password.
     #[serde(rename = "SignIn")]
     Authenticated(SocketId, Option<Arc<str>>),
-    /// It sends these requests, which are one on the wire, and a test has ordered an error for that one.
+    /// The client sends these requests, which are one on the wire, and a test has ordered an error for that one.
     Failing(SocketId, Vec<ExternalRequest>, InjectedError),
 }
 

@@ -239,7 +239,7 @@ pub enum FeatureRefusal {
     IsHigher,
     /// `kraft.version` cannot be lowered.
     IsFinal,
-    /// It needs this level of `metadata.version`.
+    /// The level needs this level of `metadata.version`.
     Needs(u8),
     /// The way back from this level of `metadata.version` would lose metadata.
     LosesMetadata(u8),

@@ -84,7 +84,7 @@ pub struct JoinedMember {
 pub struct MemberAssignment {
     /// The member id.
     pub member: MemberId,
-    /// Its part.
+    /// The member's part.
     pub assignment: Assignment,
 }
 

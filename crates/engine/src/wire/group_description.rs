@@ -8,7 +8,7 @@ use std::sync::Arc;
 pub struct GroupDescription {
     /// The `group.id`.
     pub group: GroupId,
-    /// Its state, with Kafka's name.
+    /// The group's state, with Kafka's name.
     pub state: &'static str,
     /// Such as `consumer`, `connect` or `share`. Empty for a group that has only had offsets.
     pub protocol_type: Arc<str>,
@@ -36,12 +36,12 @@ pub struct MemberDescription {
     pub member: MemberId,
     /// `group.instance.id` of a static member.
     pub instance: Option<InstanceId>,
-    /// Its node, instead of Kafka's client id and host.
+    /// The member's node, instead of Kafka's client id and host.
     pub node: NodeId,
-    /// Its subscription. A classic member has none before its group has an assignor.
+    /// The member's subscription. A classic member has none before its group has an assignor.
     pub subscription: Option<Subscription>,
-    /// Its partitions.
+    /// The member's partitions.
     pub assignment: Assignment,
-    /// Its member epoch and its target assignment, unless its group is classic.
+    /// The member's member epoch and its target assignment, unless its group is classic.
     pub target: Option<(i32, Arc<[PartitionId]>)>,
 }

@@ -39,9 +39,9 @@ named! {
 /// A field of a schema.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SchemaField {
-    /// Its name: `amount`.
+    /// The field's name: `amount`.
     pub name: &'static str,
-    /// Its type in Avro: `long`.
+    /// The field's type in Avro: `long`.
     pub type_name: &'static str,
     /// Whether a reader has a value for records without this field.
     pub has_default: bool,
@@ -64,7 +64,7 @@ impl SchemaField {
 }
 
 impl Schema {
-    /// Its fields, in their order.
+    /// The schema's fields, in their order.
     pub fn fields(self) -> &'static [SchemaField] {
         const ID: SchemaField = SchemaField::required("id", "string");
         const AMOUNT: SchemaField = SchemaField::required("amount", "long");
@@ -83,7 +83,7 @@ impl Schema {
         }
     }
 
-    /// Its field with that name.
+    /// The schema's field with that name.
     pub fn field(self, name: &str) -> Option<SchemaField> {
         self.fields().iter().copied().find(|field| field.name == name)
     }

@@ -45,9 +45,9 @@ config! {
 /// `share.acquire.mode`: whether `max.poll.records` may split batches (KIP-1206).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum AcquireMode {
-    /// It does not: a batch is acquired as a whole.
+    /// A batch is acquired as a whole.
     #[default]
     BatchOptimized,
-    /// It does: no more records than that are acquired.
+    /// No more than `max.poll.records` records are acquired.
     RecordLimit,
 }

@@ -32,7 +32,7 @@ pub struct MockInterview {
     pub level: Level,
     /// The id of the challenge.
     pub challenge: String,
-    /// It draws the estimate and the follow-ups. An interview of an earlier version has none.
+    /// The seed draws the estimate and the follow-ups. An interview of an earlier version has none.
     #[serde(default)]
     pub seed: Option<u64>,
     /// What the candidate has asked the interviewer, in that order.

@@ -12,29 +12,29 @@ partitura_format::table! {
     /// record. Browsers and links have the names of the variants.
     #[derive(Serialize, Deserialize)]
     pub enum Clarification: [&'static str; 2] {
-        /// It uncovers the demands that are tested with more load.
+        /// The question uncovers the demands that are tested with more load.
         Traffic = ["How much traffic is there, and how does it peak?", "The traffic is steady."],
-        /// It uncovers nothing.
+        /// The question uncovers nothing.
         Version = ["Which version of Kafka do you run?", "A current one. It does not change the design."],
-        /// It uncovers the limits on latency.
+        /// The question uncovers the limits on latency.
         Latency = ["How soon must each {} arrive?", "There is no limit on latency."],
-        /// It uncovers the demands that are tested with a broker or a consumer that dies.
+        /// The question uncovers the demands that are tested with a broker or a consumer that dies.
         Durability = ["May we lose {}s when a machine dies?", "No demand is about that."],
-        /// It uncovers nothing.
+        /// The question uncovers nothing.
         Partitions = ["How many partitions should I use?", "That is for you to decide."],
-        /// It uncovers the limits on duplicates.
+        /// The question uncovers the limits on duplicates.
         Duplicates = ["Do duplicates matter?", "No, a duplicate does no harm here."],
-        /// It uncovers the demands for ordering.
+        /// The question uncovers the demands for ordering.
         Ordering = ["Does the ordering matter?", "No, any order will do."],
-        /// It uncovers nothing.
+        /// The question uncovers nothing.
         Language = ["Which language are the services written in?", "Any that you like. It does not change the design."],
-        /// It uncovers the demands that are tested with a sink that fails.
+        /// The question uncovers the demands that are tested with a sink that fails.
         Outage = ["Can the sink fail, or be down?", "You need not plan for that."],
-        /// It uncovers the demands that are tested with a poison pill.
+        /// The question uncovers the demands that are tested with a poison pill.
         PoisonPill = ["Can there be malformed {}s?", "You need not plan for that."],
-        /// It uncovers nothing.
+        /// The question uncovers nothing.
         Dashboards = ["Which tool do you use for dashboards?", "That does not matter for this design."],
-        /// It uncovers the limit on the cost.
+        /// The question uncovers the limit on the cost.
         Budget = ["What may it cost?", "There is no fixed budget."],
     }
 }

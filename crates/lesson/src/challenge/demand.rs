@@ -37,7 +37,7 @@ impl Flaw {
         Self::Late,
     ];
 
-    /// Its name in `at_most`, and in the output of the command line.
+    /// The flaw's name in `at_most`, and in the output of the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -72,14 +72,14 @@ pub struct Demand {
 pub enum DemandTest {
     /// The design costs at most this much.
     Cost(u64),
-    /// It holds in each run of some fault scenarios.
+    /// The demand holds in each run of some fault scenarios.
     Played {
         /// Places among the fault scenarios of the challenge. Never empty.
         fault_scenarios: Vec<usize>,
         /// The place of the database that it is about; `None` for all.
         database: Option<usize>,
-        /// They always limit [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`]. So a design that does nothing
-        /// meets no demand.
+        /// The limits always limit [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`]. So a design that does
+        /// nothing meets no demand.
         limits: FlawLimits,
     },
 }
@@ -94,7 +94,7 @@ impl Demand {
         }
     }
 
-    /// Its limits for the database at that index; `None` if it is not about that one.
+    /// The demand's limits for the database at that index; `None` if it is not about that one.
     #[must_use]
     pub fn limits_for(&self, index: usize) -> Option<&FlawLimits> {
         match &self.test {

@@ -27,7 +27,7 @@ const SETTINGS: [&Setting; 5] = [
 /// A fault scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultScenario {
-    /// Its name in the demands.
+    /// The fault scenario's name in the demands.
     pub id: String,
     /// What happens: `A broker dies`.
     pub title: String,

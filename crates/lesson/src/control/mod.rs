@@ -12,7 +12,7 @@ use partitura_engine::sim::World;
 /// The one thing that a reader can operate in a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Control {
-    /// Its label, such as `Share of ad-1`. That of a button stands on the button.
+    /// The control's label, such as `Share of ad-1`. That of a button stands on the button.
     pub name: String,
     /// One line that says what to try.
     pub hint: Option<Text>,
@@ -60,7 +60,7 @@ pub struct ControlValue {
 pub struct Outcome {
     /// The sentence: `The pile grows.`
     pub text: Text,
-    /// It is true while all of these hold. With `since`, they count from the last use.
+    /// The outcome is true while all of these hold. With `since`, they count from the last use.
     pub when: Vec<Checkpoint>,
 }
 

@@ -8,7 +8,7 @@ use toml_edit::{Item, Table};
 pub struct ControlExample {
     /// What the editor calls it: `Slider`.
     pub title: &'static str,
-    /// Its fields, as in a file. The first one is its label.
+    /// The control's fields, as in a file. The first one is its label.
     fields: &'static str,
 }
 

@@ -15,7 +15,7 @@ const RUN_FIELDS: [&str; 6] = ["seed", "until", "settings", "topic", "group", "s
 /// An action, a record or a burst in the script of a draft.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScriptEntry {
-    /// Its place in the file, for [`Draft::remove`].
+    /// The entry's place in the file, for [`Draft::remove`].
     pub path: FieldPath,
     /// When it happens.
     pub at_us: Micros,

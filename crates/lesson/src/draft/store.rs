@@ -35,7 +35,7 @@ pub struct StoredDraft {
 }
 
 impl StoredDraft {
-    /// Its key in the storage.
+    /// The draft's key in the storage.
     #[must_use]
     pub fn key(&self) -> &str {
         &self.key

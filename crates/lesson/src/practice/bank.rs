@@ -16,9 +16,9 @@ struct QuestionFile {
 /// The questions of one of the [`SUBJECTS`], or the statements.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuestionSubject {
-    /// Its name in stored choices.
+    /// The subject's name in stored choices.
     pub id: String,
-    /// Its heading.
+    /// The subject's heading.
     pub title: String,
     /// In the order of the list and of the cheat sheet.
     pub questions: Vec<InterviewQuestion>,

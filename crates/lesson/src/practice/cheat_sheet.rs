@@ -10,7 +10,7 @@ pub struct CheatSheet {
 }
 
 impl CheatSheet {
-    /// Its subjects. Each of their questions has a line.
+    /// The cheat sheet's subjects. Each of their questions has a line.
     pub fn subjects<'b>(&self, bank: &'b QuestionBank) -> impl Iterator<Item = &'b QuestionSubject> {
         bank.chosen_subjects(self.subject.as_deref())
     }

@@ -1,7 +1,7 @@
 //! The questions that a candidate is most likely to hear.
 
-/// Their ids, in the order in which to learn them: those that open an interview come first. Each level has eight or
-/// more. The choice is ours, and no survey.
+/// The common questions' ids, in the order in which to learn them: those that open an interview come first. Each level
+/// has eight or more. The choice is ours, and no survey.
 #[rustfmt::skip]
 pub const COMMON: [&str; 37] = [
     "what-is-kafka", "why-fast", "exactly-once-in-kafka", "growing-lag", "scale-kafka", "tune-throughput",

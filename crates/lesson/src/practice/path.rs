@@ -3,7 +3,7 @@
 /// A page of the path before an interview.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PathPage {
-    /// Its lessons, with their minutes.
+    /// The path's lessons, with their minutes.
     Plan,
     /// The wrong guesses.
     Result,
@@ -12,7 +12,7 @@ pub enum PathPage {
 }
 
 impl PathPage {
-    /// Its fragment, with the `#`.
+    /// The path's fragment, with the `#`.
     #[must_use]
     pub fn address(self) -> &'static str {
         match self {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InterviewQuestion {
-    /// Its name in addresses, in stored progress and on paper.
+    /// The question's name in addresses, in stored progress and on paper.
     pub id: String,
     /// The level of the job that it is asked for.
     pub level: Level,
@@ -25,7 +25,7 @@ pub struct InterviewQuestion {
     /// The terms that an interviewer listens for. The answer has each of them, and each common question lists some.
     #[serde(default)]
     pub terms: Vec<String>,
-    /// Its line on the cheat sheet.
+    /// The question's line on the cheat sheet.
     pub line: String,
     /// The fragment of the run that proves the answer, with its `#`.
     pub link: String,
@@ -106,7 +106,7 @@ impl Level {
     /// All levels, the lowest first.
     pub const ALL: [Self; 3] = [Self::Junior, Self::Senior, Self::Staff];
 
-    /// Its name in files and within a line.
+    /// The level's name in files and within a line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -116,7 +116,7 @@ impl Level {
         }
     }
 
-    /// Its name in a list of choices.
+    /// The level's name in a list of choices.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {

@@ -21,7 +21,7 @@ pub struct Chapter {
 /// A heading with the text below it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Section {
-    /// Its name in addresses, as GitHub makes it. Empty for the title of the chapter.
+    /// The section's name in addresses, as GitHub makes it. Empty for the title of the chapter.
     pub anchor: String,
     /// From 1, which is the title of the chapter.
     pub level: usize,
@@ -55,7 +55,7 @@ impl Chapter {
         (sections.first()?.level == 1).then_some(Self { id, sections, links })
     }
 
-    /// Its first heading.
+    /// The chapter's first heading.
     #[must_use]
     pub fn title(&self) -> &str {
         &self.sections[0].title

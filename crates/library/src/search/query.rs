@@ -28,7 +28,7 @@ pub struct SearchResults {
 pub struct Hit {
     /// What it is.
     pub kind: HitKind,
-    /// Its fragment, with the `#`.
+    /// The result's fragment, with the `#`.
     pub address: String,
     /// A question, a term or a heading.
     pub title: String,

@@ -138,7 +138,7 @@ impl Link {
         !is_own && !is_in_lab && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
     }
 
-    /// Its text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.
+    /// The link's text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.
     ///
     /// # Errors
     ///

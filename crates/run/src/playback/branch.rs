@@ -25,7 +25,7 @@ pub struct BranchLane {
     pub from_us: Micros,
     /// The furthest moment that the user reached in it.
     pub until_us: Micros,
-    /// Its first difference: `without "crash broker 3"`.
+    /// The branch's first difference: `without "crash broker 3"`.
     pub words: String,
     /// What happened in it after it had parted.
     pub marks: Vec<Mark>,

@@ -15,7 +15,7 @@ use std::ops::Range;
 /// Waiting that is skipped: `8 seconds later`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Later {
-    /// Its length, in virtual time.
+    /// The wait's length, in virtual time.
     pub us: Micros,
     /// Since when it is reported, on the wall clock.
     since_us: Option<u64>,

@@ -9,7 +9,7 @@ use partitura_engine::sim::Selection;
 
 /// A preset that was played.
 pub struct Tried {
-    /// Its button.
+    /// The preset's button.
     pub preset: Preset,
     plans: PresetPlans,
 }

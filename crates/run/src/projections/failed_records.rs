@@ -32,7 +32,7 @@ pub struct FailureCounts {
 pub struct BlockingRecord {
     /// The partition that it blocks, of the main topic or of a retry topic.
     pub partition: PartitionId,
-    /// Its offset in that partition.
+    /// The record's offset in that partition.
     pub offset: Offset,
     /// What the record is about. This is its key, unless keys are salted or left out.
     pub subject: KeyId,
@@ -64,7 +64,7 @@ struct Ended {
 pub struct PassedOver {
     /// The partition that still holds it.
     pub partition: PartitionId,
-    /// Its offset in that partition.
+    /// The record's offset in that partition.
     pub offset: Offset,
     /// What the record is about. This is its key, unless keys are salted or left out.
     pub subject: KeyId,

@@ -72,7 +72,7 @@ impl Fetches {
 }
 
 impl Fetch {
-    /// Its records, each with its offset and the moment of its sending.
+    /// The fetch's records, each with its offset and the moment of its sending.
     pub(super) fn records<'w>(&self, world: &'w World) -> impl Iterator<Item = (Offset, RecordId, Micros)> + use<'w> {
         let (offsets, leader) = (self.offsets.clone(), world.authoritative_image().leader(self.partition));
         let replica = leader.and_then(|leader| world.replica_at(leader, self.partition));

@@ -11,7 +11,7 @@ const KEPT: usize = 64;
 /// A message that a consumer has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ProcessedMessage {
-    /// Its subject and its number.
+    /// The message's subject and its number.
     pub id: RecordId,
     /// The place of the consumer, from 0.
     pub place: usize,

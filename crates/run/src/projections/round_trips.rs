@@ -9,13 +9,13 @@ use std::collections::VecDeque;
 /// The first record of an acknowledged batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AcknowledgedWrite {
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
     /// The time from `send()` to the acknowledgement.
     pub waited_us: Micros,
 }
 
-/// It stays empty in a run without racks.
+/// The list stays empty in a run without racks.
 #[derive(Debug, Clone, Default)]
 pub struct RoundTrips {
     /// The two ends of each `impair`, and its delay. The latest is last.

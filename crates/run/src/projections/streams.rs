@@ -10,11 +10,11 @@ use std::collections::VecDeque;
 /// What an application did with a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StreamOutcome {
-    /// It has counted the record, written it again, or stored it as a row.
+    /// The application has counted the record, written it again, or stored it as a row.
     Taken,
-    /// It has dropped the record, because its window was closed.
+    /// The application has dropped the record, because its window was closed.
     Late,
-    /// It has dropped the record, because it has no key or no value.
+    /// The application has dropped the record, because it has no key or no value.
     Incomplete,
     /// A join has found its row.
     Joined,
@@ -25,11 +25,11 @@ pub enum StreamOutcome {
 /// A record that a stream application has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StreamRecord {
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
     /// The partition that it was read from.
     pub partition: PartitionId,
-    /// Its offset there.
+    /// The record's offset there.
     pub offset: Offset,
     /// When it was sent to that partition.
     pub sent_us: Micros,
@@ -43,7 +43,7 @@ pub struct StreamRecord {
 #[derive(Debug, Clone, Default)]
 struct LastRecords {
     processed: VecDeque<StreamRecord>,
-    /// They are rare, and stay in view for longer than the others.
+    /// The late records are rare, and stay in view for longer than the others.
     late: VecDeque<StreamRecord>,
 }
 

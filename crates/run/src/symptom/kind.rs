@@ -7,12 +7,12 @@ use partitura_lesson::IntendedSymptom;
 pub enum Severity {
     /// Something has failed, or records are stuck: red.
     Fault,
-    /// It works, but slowly or without a reserve: amber.
+    /// The cluster works, but slowly or without a reserve: amber.
     Warning,
 }
 
 impl Severity {
-    /// Its CSS class: `bad` or `warn`.
+    /// The severity's CSS class: `bad` or `warn`.
     pub fn class(self) -> &'static str {
         match self {
             Self::Fault => "bad",

@@ -18,9 +18,9 @@ pub struct Reading {
 /// One partition at one moment. Brokers have their `node.id`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionReading {
-    /// Its leader, if it has one that runs.
+    /// The partition's leader, if it has one that runs.
     pub leader: Option<u32>,
-    /// Its replicas.
+    /// The partition's replicas.
     pub replicas: Vec<u32>,
     /// The replicas that are in sync.
     pub isr: Vec<u32>,
@@ -30,7 +30,7 @@ pub struct PartitionReading {
     pub writes: Writes,
     /// The longest time since the reading before in which it could not be written.
     pub stopped_us: Micros,
-    /// Its leader's high watermark.
+    /// The partition's leader's high watermark.
     pub high_watermark: u64,
     /// Acknowledged records that its leader does not have.
     pub lost: u64,
@@ -39,7 +39,7 @@ pub struct PartitionReading {
 /// What happens to a write with `acks=all`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Writes {
-    /// It is acknowledged.
+    /// The write is acknowledged.
     Accepted,
     /// The leader refuses it, or waits for a dead follower that is still in its ISR.
     Refused,

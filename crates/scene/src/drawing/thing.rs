@@ -48,7 +48,7 @@ impl Click {
 /// A thing that can be clicked, or chosen with the keyboard.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Thing {
-    /// It is the same from one layout to the next: `lane-3`.
+    /// The id is the same from one layout to the next: `lane-3`.
     pub id: String,
     /// What a click does.
     pub click: Click,

@@ -6,7 +6,7 @@ use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 /// The lesson that is offered at the end of another one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NextLesson {
-    /// Its name in links.
+    /// The lesson's name in links.
     pub id: &'static str,
     /// The question that it answers, which is its title.
     pub question: &'static str,

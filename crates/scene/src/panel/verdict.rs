@@ -22,9 +22,9 @@ pub struct Verdict {
 /// One metric of a [`Verdict`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct VerdictLine {
-    /// Its field in the verdict's JSON.
+    /// The metric's field in the verdict's JSON.
     pub id: &'static str,
-    /// Its label.
+    /// The metric's label.
     pub name: &'static str,
     /// What it counts.
     pub about: &'static str,
@@ -41,11 +41,11 @@ pub struct VerdictLine {
 pub struct VerdictRecord {
     /// The letters and the colour of its key.
     pub mark: Option<KeyMark>,
-    /// Its key, or `no key`.
+    /// The record's key, or `no key`.
     pub key: String,
     /// Such as `orders-2 @ 41`.
     pub place: String,
-    /// Its bytes, unless the log no longer knows them.
+    /// The record's bytes, unless the log no longer knows them.
     pub content: Option<RealRecordPlace>,
     /// The event after which it was lost.
     pub lost_by: Option<EventId>,

@@ -15,11 +15,11 @@ use partitura_run::symptom::is_cut_off;
 /// gone is always reported as that.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProcessStatus {
-    /// It runs, and there is nothing to report.
+    /// The process runs, and there is nothing to report.
     Running,
-    /// It processes a record now.
+    /// The process processes a record now.
     Working,
-    /// It waits for a record.
+    /// The process waits for a record.
     Idle,
     /// An application whose consumer owns no partition.
     Unassigned,
@@ -37,17 +37,17 @@ pub enum ProcessStatus {
     CutOff,
     /// A broker that runs, but that the controller has fenced.
     Fenced,
-    /// Its process is frozen, and does not notice that.
+    /// The process is frozen, and does not notice that.
     Paused,
     /// A consumer that has left the group, and whose process has ended.
     Closed,
-    /// Its process has ended after a controlled shutdown.
+    /// The process has ended after a controlled shutdown.
     Stopped,
-    /// Its process was killed.
+    /// The process was killed.
     Crashed,
-    /// Its process was killed, and its log directories are lost.
+    /// The process was killed, and its log directories are lost.
     DiskLost,
-    /// Its machine has no power.
+    /// The process's machine has no power.
     PoweredOff,
     /// A broker that was taken out of the cluster.
     Removed,

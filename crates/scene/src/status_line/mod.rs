@@ -21,7 +21,7 @@ const BESIDE_US: Micros = 10_000_000;
 /// What the page says about one run at one moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusLine {
-    /// Its colour. It is never good while there is a fault.
+    /// The line's colour. It is never good while there is a fault.
     pub tone: HeadlineTone,
     /// One sentence without a full stop.
     pub text: String,

@@ -23,7 +23,7 @@ pub(crate) fn intended_symptom_ink(symptom: IntendedSymptom, intended: IntendedS
 /// A badge on a thing that has a symptom.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SymptomMark {
-    /// Its colour and its symbol.
+    /// The mark's colour and its symbol.
     pub severity: Severity,
     /// A few words: `no leader`.
     pub label: String,
@@ -90,7 +90,7 @@ impl SymptomMark {
         self
     }
 
-    /// Its symbol in a drawing. That of a fault is filled.
+    /// The mark's symbol in a drawing. That of a fault is filled.
     pub(crate) fn badge(&self) -> Badge {
         Badge {
             is_filled: self.severity == Severity::Fault,
@@ -112,7 +112,7 @@ impl SymptomMark {
         }
     }
 
-    /// Its id among the things of a drawing: `trouble-bad` or `trouble-warn`.
+    /// The mark's id among the things of a drawing: `trouble-bad` or `trouble-warn`.
     pub(crate) fn id(&self) -> String {
         format!("trouble-{}", self.severity.class())
     }

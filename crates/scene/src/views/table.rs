@@ -12,7 +12,7 @@ use partitura_lesson::ViewId;
 
 /// A view that is a drawing. The others are tables and forms.
 pub struct DrawnView {
-    /// Its name.
+    /// The view's name.
     pub id: ViewId,
     /// What it shows, as a tooltip and for screen readers.
     pub about: &'static str,

@@ -37,7 +37,7 @@ struct Cached {
     wanted: FetchPartition,
     /// The high watermark and the log start offset that the client knows.
     told: Option<(i64, i64)>,
-    /// Its place in the order of reading. One that has had records goes to the end, so that none starves.
+    /// The partition's place in the order of reading. One that has had records goes to the end, so that none starves.
     turn: u64,
 }
 

@@ -14,14 +14,14 @@ use serde::Deserialize;
 pub enum Condition {
     /// The group has members, and each has its partitions.
     GroupStable {
-        /// Its `group.id`.
+        /// The group's `group.id`.
         group: String,
         /// The exact number of its members, if that matters.
         members: Option<usize>,
     },
     /// The group has committed all records. Markers and aborted records do not count.
     NoLag {
-        /// Its `group.id`.
+        /// The group's `group.id`.
         group: String,
         /// Without one, all partitions count that the group has, or has an offset of.
         topic: Option<String>,

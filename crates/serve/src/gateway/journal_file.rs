@@ -27,7 +27,7 @@ impl JournalFile {
         }
     }
 
-    /// Its file, for the journal of the next run.
+    /// The journal's file, for the journal of the next run.
     pub(super) fn file(&self) -> io::Result<File> {
         self.file.try_clone()
     }

@@ -49,9 +49,9 @@ pub enum Outgoing {
 /// Why an action was not done.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ActionError {
-    /// Its text has a mistake, or it names a node that does not exist.
+    /// The action's text has a mistake, or it names a node that does not exist.
     Invalid(String),
-    /// It is refused or has no effect now, such as the start of a broker that runs.
+    /// The action is refused or has no effect now, such as the start of a broker that runs.
     NotNow(String),
 }
 

@@ -24,7 +24,7 @@ pub(super) struct BatchHeader {
 pub(super) enum HeaderError {
     /// The length or the checksum is wrong.
     Corrupt,
-    /// It has an older message format.
+    /// The batch has an older message format.
     OldFormat,
     /// More bytes follow.
     SeveralBatches,
@@ -94,7 +94,7 @@ impl BatchHeader {
         before[Self::MAGIC_AT + 1..].copy_from_slice(&crc32c::crc32c(covered).to_be_bytes());
     }
 
-    /// Its compression; `None` for a number that Kafka does not know.
+    /// The batch's compression; `None` for a number that Kafka does not know.
     pub(super) fn codec(&self) -> Option<Codec> {
         Codec::ALL.get(usize::from(self.attributes & Self::CODEC)).copied()
     }

@@ -44,7 +44,7 @@ impl<'a> RecordBytes<'a> {
         std::iter::from_fn(move || Self::take(&mut bytes))
     }
 
-    /// Its headers, in order. A name can repeat.
+    /// The record's headers, in order. A name can repeat.
     pub(super) fn headers(&self) -> impl Iterator<Item = Header<'a>> {
         let mut bytes = self.headers;
         std::iter::from_fn(move || take_header(&mut bytes))

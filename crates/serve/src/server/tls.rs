@@ -15,11 +15,11 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 pub enum Certificate {
     /// The server makes one, and an authority that clients have to trust. No key is written to a file.
     Made,
-    /// It is in files, as PEM.
+    /// The certificate is in files, as PEM.
     Given {
         /// The certificate, and then those of its issuers.
         chain: PathBuf,
-        /// Its private key, without a password.
+        /// The certificate's private key, without a password.
         key: PathBuf,
     },
 }

@@ -15,7 +15,7 @@ const MAX_DOCUMENTS: usize = 32;
 
 /// Keys that count for the same profiles.
 pub(super) struct ProfileDocument {
-    /// It counts if all of these hold.
+    /// The document counts if all of these hold.
     pub conditions: Vec<ProfileExpression>,
     pub pairs: Vec<Pair>,
 }

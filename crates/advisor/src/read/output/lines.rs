@@ -10,7 +10,7 @@ const UUID_CHARS: usize = 36;
 
 /// A line that is not empty.
 pub(super) struct Line<'a> {
-    /// Its number in the paste, from 1. The lines inside a string with `\n` have the same number.
+    /// The line's number in the paste, from 1. The lines inside a string with `\n` have the same number.
     pub(super) number: usize,
     pub(super) text: Cow<'a, str>,
 }

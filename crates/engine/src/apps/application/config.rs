@@ -19,17 +19,17 @@ pub enum CommitStrategy {
 /// How the application handles a record that it cannot process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum FailurePolicy {
-    /// It retries forever, with the last of the delays. The record blocks its partition.
+    /// The application retries forever, with the last of the delays. The record blocks its partition.
     #[default]
     Stop,
-    /// It skips the record.
+    /// The application skips the record.
     Skip,
-    /// It retries after each delay, without polling in between.
+    /// The application retries after each delay, without polling in between.
     InPlace,
-    /// It sends the record to a retry topic and continues with the next one.
+    /// The application sends the record to a retry topic and continues with the next one.
     RetryTopics,
-    /// It waits, seeks back to the record and polls again, for each delay (Spring's `DefaultErrorHandler` with a
-    /// `BackOff`).
+    /// The application waits, seeks back to the record and polls again, for each delay (Spring's `DefaultErrorHandler`
+    /// with a `BackOff`).
     SeekBack,
     /// Spring for Apache Kafka with nothing configured: it seeks back without a wait, and skips the record after
     /// [`ApplicationConfig::SPRING_ATTEMPTS`].
@@ -64,11 +64,11 @@ pub enum WorkerOrder {
 /// `processing.guarantee`: how an application keeps its results and its offsets together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guarantee {
-    /// It commits its offsets after its results are stored.
+    /// The application commits its offsets after its results are stored.
     AtLeastOnce,
     /// Results and offsets are in one transaction (KIP-447).
     ExactlyOnce,
-    /// It writes each result to its database once, and publishes it from there.
+    /// The application writes each result to its database once, and publishes it from there.
     Outbox,
 }
 
@@ -76,17 +76,17 @@ named! {
     /// A call of an application after which a person can kill it.
     #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
     pub enum CallName {
-        /// It has records.
+        /// The application has records.
         Poll = "poll",
-        /// Its transaction has begun.
+        /// The application's transaction has begun.
         Begin = "begin",
-        /// Its results are stored.
+        /// The application's results are stored.
         Send = "send",
-        /// Its offsets are a part of the transaction.
+        /// The application's offsets are a part of the transaction.
         SendOffsets = "send-offsets",
-        /// Its transaction is committed.
+        /// The application's transaction is committed.
         Commit = "commit",
-        /// It has processed a record, which has had its effect, and has committed nothing since.
+        /// The application has processed a record, which has had its effect, and has committed nothing since.
         Process = "process",
     }
 }
@@ -139,7 +139,7 @@ config! {
         /// at once. With a new one, readers wait until that has timed out.
         #[setting(1720, restart.transactional.id, Transactions, Choice(&["same", "new"]))]
         pub has_new_id_at_restart: bool = false,
-        /// Its state, and what it does with it.
+        /// The application's state, and what it does with it.
         pub stream: super::StreamConfig = super::StreamConfig::default(),
         /// With schema.registry: the schema that the application was built with. It fails at a record that lacks one of
         /// its fields. A change during a run deploys a new version of the application.

@@ -13,11 +13,11 @@ named! {
         Off = "off",
         /// Producers write only to the queue.
         Queue = "queue",
-        /// They write to both. The queue's consumers have the effects, and Kafka's read in the shadow.
+        /// The producers write to both. The queue's consumers have the effects, and Kafka's read in the shadow.
         Shadow = "shadow",
-        /// They write to both. Kafka's consumers have the effects.
+        /// The producers write to both. Kafka's consumers have the effects.
         Switched = "switched",
-        /// They write only to Kafka.
+        /// The producers write only to Kafka.
         Kafka = "kafka",
     }
 }
@@ -60,7 +60,7 @@ impl MigrationSide {
 pub struct MigratedMessage {
     /// Time of `send()`.
     pub sent_us: Micros,
-    /// Its subject, and its number within the subject.
+    /// The message's subject, and its number within the subject.
     pub id: (KeyId, u32),
 }
 
@@ -69,11 +69,11 @@ pub struct MigratedMessage {
 pub enum MigrationOutcome {
     /// The producer did not write it to this side.
     NotWritten,
-    /// It is not processed yet.
+    /// The message is not processed yet.
     Waiting,
-    /// It was processed without an effect.
+    /// The message was processed without an effect.
     Shadow,
-    /// It was processed, and had its effect.
+    /// The message was processed, and had its effect.
     Effect,
 }
 

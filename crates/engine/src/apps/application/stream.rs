@@ -8,17 +8,17 @@ named! {
     /// What an application does with its records.
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Operation {
-        /// It has no state.
+        /// The application has no state.
         None = "none",
-        /// It writes each record to `output.topic`, with its subject as key.
+        /// The application writes each record to `output.topic`, with its subject as key.
         Repartition = "repartition",
-        /// It counts the records of each subject.
+        /// The application counts the records of each subject.
         Count = "count",
-        /// It looks up the subject of each record in a table.
+        /// The application looks up the subject of each record in a table.
         Join = "join",
-        /// It writes each record to `output.topic`, with the same key.
+        /// The application writes each record to `output.topic`, with the same key.
         Map = "map",
-        /// It adds up the counts of the keys of each subject.
+        /// The application adds up the counts of the keys of each subject.
         Merge = "merge",
     }
 }
@@ -31,7 +31,7 @@ named! {
         Updates = "updates",
         /// A buffer behind the cache holds it until the window has closed (`KTableSuppressProcessorSupplier`).
         Suppress = "suppress",
-        /// It is read from the store when the window has closed (`EmitStrategy.onWindowClose`).
+        /// The count is read from the store when the window has closed (`EmitStrategy.onWindowClose`).
         OnWindowClose = "onWindowClose",
     }
 }
@@ -40,13 +40,13 @@ named! {
     /// Where an application gets its state from, when it takes over a partition.
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Restore {
-        /// It reads its input again, up to the committed offset.
+        /// The application reads its input again, up to the committed offset.
         Replay = "replay",
-        /// It reads `output.topic`, where it has written each change.
+        /// The application reads `output.topic`, where it has written each change.
         Changelog = "changelog",
-        /// It reads an internal topic with each change of its store, as Kafka Streams does.
+        /// The application reads an internal topic with each change of its store, as Kafka Streams does.
         Internal = "internal",
-        /// It begins with nothing.
+        /// The application begins with nothing.
         None = "none",
     }
 }
@@ -152,9 +152,9 @@ impl StreamConfig {
 pub enum StreamRefusal {
     /// The topics of its join have different numbers of partitions.
     Join,
-    /// Its changelog has another number of partitions than its input.
+    /// The application's changelog has another number of partitions than its input.
     Changelog,
-    /// Its repartition topic has another number of partitions than Kafka Streams would give it now.
+    /// The application's repartition topic has another number of partitions than Kafka Streams would give it now.
     Repartition,
 }
 
@@ -173,9 +173,9 @@ impl StreamRefusal {
 /// A topic between two steps of Kafka Streams, whose number of partitions Kafka Streams has chosen.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RepartitionTopic {
-    /// Its name.
+    /// The topic's name.
     pub name: String,
-    /// It must have as many partitions as the largest of these topics.
+    /// The topic must have as many partitions as the largest of these topics.
     pub follows: Vec<String>,
 }
 

@@ -19,9 +19,9 @@ const FULL_US: Micros = 10_000_000;
 /// A dead letter in hand.
 #[derive(Debug, Clone, Copy)]
 pub struct HeldDeadLetter {
-    /// Its partition of the dead-letter topic.
+    /// The dead letter's partition of the dead-letter topic.
     pub partition: PartitionId,
-    /// Its offset in that partition.
+    /// The dead letter's offset in that partition.
     pub offset: Offset,
     /// The leader epoch of its batch.
     pub leader_epoch: LeaderEpoch,

@@ -19,7 +19,7 @@ const READ_AGAIN_US: Micros = 500_000;
 pub struct FailedRetryWrite {
     /// The partition that it blocks, of the topic or of a retry topic.
     pub partition: PartitionId,
-    /// Its offset in that partition.
+    /// The record's offset in that partition.
     pub offset: Offset,
     /// Where the copy should go.
     pub to: Destination,

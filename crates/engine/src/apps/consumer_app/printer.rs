@@ -24,11 +24,11 @@ pub struct Printing {
 pub struct PrintedRecords {
     /// Number of records that were printed before these.
     pub before: u64,
-    /// Their partition.
+    /// The records' partition.
     pub partition: PartitionId,
-    /// Their batch.
+    /// The records' batch.
     pub entry: LogEntry,
-    /// Their indexes in the batch.
+    /// The records' indexes in the batch.
     pub places: Range<usize>,
 }
 

@@ -49,7 +49,7 @@ enum TaskState {
     Working(Micros),
     /// The worker waits until its retry or dead letter is stored.
     SendingOn,
-    /// It stays until all records before it are finished, too.
+    /// The record stays until all records before it are finished, too.
     Finished,
 }
 
@@ -60,7 +60,7 @@ pub struct WorkerTask {
     pub partition: PartitionId,
     /// The record's subject.
     pub subject: KeyId,
-    /// Its number within the subject.
+    /// The record's number within the subject.
     pub sequence: u32,
     /// When `send()` was called for it.
     pub sent_us: Micros,

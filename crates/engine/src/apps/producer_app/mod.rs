@@ -21,7 +21,7 @@ pub(crate) struct ListedRecord {
     pub(crate) subject: KeyId,
     /// Text of the record.
     pub(crate) value: ValueId,
-    /// Its timestamp, if it is not that of the application's clock.
+    /// The record's timestamp, if it is not that of the application's clock.
     pub(crate) timestamp: Option<Timestamp>,
 }
 

@@ -36,7 +36,7 @@ pub(crate) struct PerfLoad {
 pub struct PerfStats {
     /// Start of the stretch.
     pub from_us: Micros,
-    /// Its end, once it is over.
+    /// The interval's end, once it is over.
     pub until_us: Micros,
     /// Number of records.
     pub records: u64,

@@ -223,7 +223,7 @@ impl Service {
         self.rate
     }
 
-    /// Its schema, and the id if its serializer knows it.
+    /// The service's schema, and the id if its serializer knows it.
     pub fn schema(&self) -> (Schema, Option<u8>) {
         (self.schema, self.memory.schema_id)
     }

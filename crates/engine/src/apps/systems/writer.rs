@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// What a system needs to connect to Kafka.
 #[derive(Debug, Clone)]
 pub(crate) struct SystemClient {
-    /// Its `topic` is the first one that the system writes to.
+    /// The config's `topic` is the first one that the system writes to.
     pub(crate) config: Arc<ProducerConfig>,
     pub(crate) bootstrap: Arc<[BrokerId]>,
 }

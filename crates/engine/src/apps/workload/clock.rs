@@ -13,9 +13,9 @@ pub enum ProducerClock {
     Seconds,
     /// In microseconds, which Kafka takes for a time in 57,000 years.
     Microseconds,
-    /// Its clock is fast by this much.
+    /// The application's clock is fast by this much.
     Ahead(Micros),
-    /// Its clock is slow by this much.
+    /// The application's clock is slow by this much.
     Behind(Micros),
 }
 
@@ -37,7 +37,7 @@ impl ProducerClock {
 /// The rule by which one application sets the timestamps of its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TimestampRule {
-    /// Its clock.
+    /// The application's clock.
     pub clock: ProducerClock,
     /// Percentage of the records that are sent later than their event has happened.
     pub late_percent: u8,

@@ -47,7 +47,7 @@ pub struct ListedEvent {
     pub key: String,
     /// The value's text.
     pub value: String,
-    /// Its timestamp in ms since 1970, if it is not that of the producer's clock.
+    /// The record's timestamp in ms since 1970, if it is not that of the producer's clock.
     pub timestamp_ms: Option<i64>,
 }
 

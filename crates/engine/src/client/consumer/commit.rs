@@ -18,7 +18,7 @@ pub(super) struct SyncCommit {
 /// How `commitSync()` has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CommitResult {
-    /// It returns.
+    /// `commitSync()` returns.
     Stored,
     /// `CommitFailedException`: the consumer is no longer a member. The new owners read the records again.
     Failed,
@@ -27,7 +27,7 @@ pub(crate) enum CommitResult {
     Rebalancing,
     /// `TimeoutException`, after `default.api.timeout.ms`.
     TimedOut,
-    /// Its user lacks a permission, or cannot authenticate. [`Consumer::throw`] has the exception.
+    /// The consumer's user lacks a permission, or cannot authenticate. [`Consumer::throw`] has the exception.
     Refused,
 }
 

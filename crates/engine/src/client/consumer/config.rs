@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// `truncation.detection`: when a consumer notices that the log was cut (KIP-320).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TruncationDetection {
-    /// It uses no leader epochs.
+    /// The consumer uses no leader epochs.
     Never,
     /// Also when it starts from a committed offset, as Java's consumer does.
     Always,

@@ -139,7 +139,7 @@ impl Consumer {
         &self.metadata
     }
 
-    /// Its process has started.
+    /// The consumer's process has started.
     pub(crate) fn start(&mut self, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::ConsumerStarted);
         self.metadata.request_update();
@@ -300,7 +300,7 @@ impl Consumer {
         }
     }
 
-    /// Its process is killed. It sends no requests and finishes nothing.
+    /// The consumer's process is killed. It sends no requests and finishes nothing.
     pub(crate) fn kill(&mut self) {
         self.membership.round += 1;
         self.fetcher.give_up();

@@ -23,7 +23,7 @@ pub enum IllegalCall {
 pub struct Delivered {
     /// Index of its partition.
     pub partition: u16,
-    /// Its offset.
+    /// The record's offset.
     pub offset: Offset,
     /// `deliveryCount()`.
     pub delivery_count: u16,

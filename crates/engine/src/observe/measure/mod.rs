@@ -84,7 +84,7 @@ pub enum Better {
     Less,
     /// Larger values are better.
     More,
-    /// It depends on the purpose.
+    /// The direction depends on the purpose.
     Neither,
 }
 

@@ -18,7 +18,7 @@ use std::sync::Arc;
 pub struct Group {
     pub(super) id: GroupId,
     pub(super) number: u32,
-    /// Its partition of `__consumer_offsets`.
+    /// The group's partition of `__consumer_offsets`.
     pub(super) partition: PartitionId,
     pub(super) state: GroupStateName,
     pub(super) previous_state: GroupStateName,

@@ -11,7 +11,7 @@ use crate::trace::{Fact, GroupStateName};
 /// The current join phase.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct JoinPhase {
-    /// Its number, which its timer repeats.
+    /// The join phase's number, which its timer repeats.
     round: u32,
     /// Set during the initial rebalance delay of an empty group.
     initial: Option<InitialDelay>,

@@ -14,7 +14,7 @@ pub enum ShareCall {
     Acknowledge {
         /// The record's partition.
         partition: u16,
-        /// Its offset.
+        /// The record's offset.
         offset: Offset,
         /// What became of it.
         kind: AcknowledgeType,

@@ -47,7 +47,7 @@ pub struct ShareDeadLetter {
 pub enum GivenUp {
     /// A member rejected it.
     Rejected,
-    /// It reached the delivery count limit.
+    /// The record reached the delivery count limit.
     TooManyDeliveries,
 }
 

@@ -14,9 +14,9 @@ pub enum RecordState {
     Available,
     /// A member holds it until its lock expires.
     Acquired,
-    /// It is finished.
+    /// The record is finished.
     Acknowledged,
-    /// It is given up, after a rejection or too many deliveries.
+    /// The record is given up, after a rejection or too many deliveries.
     Archived,
 }
 

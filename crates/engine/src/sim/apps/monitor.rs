@@ -35,7 +35,7 @@ impl Metric {
 /// An alert that fires.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Alert {
-    /// Its metric.
+    /// The alert's metric.
     pub metric: Metric,
     /// The value at the last scrape.
     pub value: u64,

@@ -15,15 +15,15 @@ const OPERATOR: NodeId = NodeId::System(System::Operator);
 /// How far a broker is in a rolling restart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rolled {
-    /// Its turn has not come.
+    /// The broker's turn has not come.
     Waiting,
-    /// It has got SIGTERM.
+    /// The broker has got SIGTERM.
     Stopping,
-    /// It starts again at this time.
+    /// The broker starts again at this time.
     Down(Micros),
-    /// Its new process has started.
+    /// The broker's new process has started.
     Started,
-    /// It was removed from the cluster, and is left out.
+    /// The broker was removed from the cluster, and is left out.
     Removed,
 }
 

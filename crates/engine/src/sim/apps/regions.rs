@@ -32,7 +32,7 @@ pub struct Mirrored {
     /// Number of source records that retention or DeleteRecords removed before MirrorMaker mirrored them. Aborted
     /// records do not count.
     pub never_copied: u64,
-    /// Its aborted records that are plain records in the other region.
+    /// The region's aborted records that are plain records in the other region.
     pub aborted_copied: u64,
     /// The number of records that the group has processed in both regions.
     pub processed_twice: u64,

@@ -15,15 +15,15 @@ pub struct RealMember<'w> {
     pub number: u8,
     /// The index of its group in the setup.
     pub group: usize,
-    /// Its group at the coordinator.
+    /// The member's group at the coordinator.
     pub at_coordinator: &'w Group,
-    /// Its member id.
+    /// The member's member id.
     pub id: &'w MemberId,
-    /// Its client. Members with one `client.id` have the same.
+    /// The member's client. Members with one `client.id` have the same.
     pub client: NodeId,
-    /// Its `client.id`.
+    /// The member's `client.id`.
     pub client_id: &'w Arc<str>,
-    /// Its assignment, over all topics.
+    /// The member's assignment, over all topics.
     pub partitions: Arc<[PartitionId]>,
 }
 

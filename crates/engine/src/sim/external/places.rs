@@ -7,9 +7,9 @@ use crate::sim::World;
 /// Where a real record is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RealRecordPlace {
-    /// Its partition.
+    /// The record's partition.
     pub partition: PartitionId,
-    /// Its offset.
+    /// The record's offset.
     pub offset: Offset,
     /// The bytes of its batch, and its place there.
     pub payload: (PayloadId, u32),

@@ -12,7 +12,7 @@ use std::ops::AddAssign;
 /// Numbers of records of real clients.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct ExternalMetrics {
-    /// Their acknowledgement has reached the client.
+    /// The records' acknowledgement has reached the client.
     pub acknowledged: u64,
     /// The numbers of records that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
@@ -98,7 +98,7 @@ pub struct InjectedErrorReport {
 /// One topic of an [`ExternalReport`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ExternalTopicReport {
-    /// Its name.
+    /// The topic's name.
     pub topic: String,
     /// The sums over its partitions.
     #[serde(flatten)]
@@ -108,10 +108,10 @@ pub struct ExternalTopicReport {
 /// One client of an [`ExternalReport`]: all connections with one `client.id`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ExternalClientReport {
-    /// Its node.
+    /// The client's node.
     #[serde(skip)]
     pub node: NodeId,
-    /// Its `client.id`.
+    /// The client's `client.id`.
     pub client_id: String,
     /// Records in its requests, with those that it has sent again.
     pub sent: u64,
@@ -136,7 +136,7 @@ pub struct ExternalRecordReport {
     pub topic: String,
     /// The number of its partition.
     pub partition: u16,
-    /// Its offset. For a lost record, that in its acknowledgement.
+    /// The record's offset. For a lost record, that in its acknowledgement.
     pub offset: Offset,
     /// The text of its key. `None` without a key, and if the log no longer has the record.
     pub key: Option<String>,
@@ -145,7 +145,7 @@ pub struct ExternalRecordReport {
     /// Where its bytes are.
     #[serde(skip)]
     pub place: Option<RealRecordPlace>,
-    /// Its key, or what stands for it in a picture.
+    /// The record's key, or what stands for it in a picture.
     #[serde(skip)]
     pub subject: Option<KeyId>,
     /// For a lost record, the event after which it was missing.

@@ -22,13 +22,13 @@ impl RealWrite {
         write_id(self.partition, &self.batch)
     }
 
-    /// Its records, each with its place.
+    /// The write's records, each with its place.
     pub(super) fn contents(&self) -> impl Iterator<Item = (u32, Content)> {
         let content = |fingerprint: &u64| (self.partition.topic, self.batch.producer, *fingerprint);
         (0..).zip(self.fingerprints.iter().map(content))
     }
 
-    /// Its producer, if that is idempotent.
+    /// The write's producer, if that is idempotent.
     pub(super) fn producer(&self) -> Option<(ProducerId, ProducerEpoch)> {
         self.batch.sequence.map(|own| (own.producer_id, own.epoch))
     }

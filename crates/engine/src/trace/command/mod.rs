@@ -68,11 +68,11 @@ pub(crate) struct Limit {
 
 /// The texts of a command: templates for [`fill`]. `{s}` is the *s* of a plural.
 pub struct CommandTexts {
-    /// Its line in a trace.
+    /// The command's line in a trace.
     pub trace: &'static str,
-    /// Its sentence on the page, without the subject.
+    /// The command's sentence on the page, without the subject.
     pub page: &'static str,
-    /// Its label on the timeline.
+    /// The command's label on the timeline.
     pub mark: &'static str,
     /// Whether the command breaks something.
     pub is_fault: bool,
@@ -171,7 +171,8 @@ impl Command {
         }
     }
 
-    /// Its form in files, and its values. `None` for a live setting, and for a record without a chosen partition.
+    /// The command's form in files, and its values. `None` for a live setting, and for a record without a chosen
+    /// partition.
     pub(crate) fn form(&self) -> Option<(&'static ActionForm, Arguments<'_>)> {
         let mut arguments = Vec::new();
         let pattern = self.pattern(&mut arguments)?;
@@ -334,13 +335,13 @@ pub enum ProcessFault {
 /// What happens to the leader that a real client writes to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LeaderFault {
-    /// It is killed.
+    /// The leader is killed.
     Crash,
-    /// It ends in order.
+    /// The leader ends in order.
     Stop,
-    /// It stands still, with open connections.
+    /// The leader stands still, with open connections.
     Pause,
-    /// It is killed, and its logs are deleted.
+    /// The leader is killed, and its logs are deleted.
     LoseDisk,
     /// Clients still reach it, but other brokers and the controllers do not.
     Isolate,
@@ -349,13 +350,13 @@ pub enum LeaderFault {
 /// What happens to all brokers of a rack.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum RackFault {
-    /// Their machines lose power.
+    /// The brokers' machines lose power.
     PowerCut,
-    /// They are killed.
+    /// The brokers are killed.
     Crash,
-    /// They end in order.
+    /// The brokers end in order.
     Stop,
-    /// They start again.
+    /// The brokers start again.
     Start,
 }
 

@@ -114,7 +114,7 @@ struct Ownership {
 /// The history of a group. The numbers of spans, spells and rebalances are bounded: the oldest are dropped.
 #[derive(Debug, Clone)]
 pub struct GroupHistory {
-    /// Its `group.id`.
+    /// The group's `group.id`.
     pub id: KeyId,
 
     /// Number of rebalances that have begun.

@@ -78,7 +78,7 @@ pub struct LedgerLine {
     pub producer: NodeId,
     /// Index of the partition.
     pub partition: u16,
-    /// Its key.
+    /// The record's key.
     pub key: Option<KeyId>,
     /// The subject of the record.
     pub subject: KeyId,
@@ -86,7 +86,7 @@ pub struct LedgerLine {
     pub sequence: u32,
     /// When `send()` was called.
     pub sent_us: Micros,
-    /// Its offset in the leader's log, if it is there.
+    /// The record's offset in the leader's log, if it is there.
     pub offset: Option<Offset>,
     /// The event that put the record into the column; 0 if the trace no longer has it.
     pub event: EventId,

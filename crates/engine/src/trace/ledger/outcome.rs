@@ -7,21 +7,21 @@ use std::ops::{AddAssign, Index};
 /// A way in which a record does not arrive once. A record can have several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeliveryOutcome {
-    /// Its application got an error. After a timeout it may be stored nevertheless.
+    /// The record's application got an error. After a timeout it may be stored nevertheless.
     Refused,
-    /// It is in a dead-letter topic, and was not sent back.
+    /// The record is in a dead-letter topic, and was not sent back.
     InDeadLetters,
-    /// It was acknowledged, and is not in the leader's log. While there is no leader, the most advanced replica counts.
-    /// What retention, compaction or an administrator has removed is not lost.
+    /// The record was acknowledged, and is not in the leader's log. While there is no leader, the most advanced replica
+    /// counts. What retention, compaction or an administrator has removed is not lost.
     Lost,
-    /// It is more than once in the leader's log.
+    /// The record is more than once in the leader's log.
     StoredTwice,
     /// A group has processed it once more.
     ProcessedTwice,
 }
 
 impl DeliveryOutcome {
-    /// Its name on the screen and in the terminal. It can follow a number: `3 records stored twice`.
+    /// The outcome's name on the screen and in the terminal. It can follow a number: `3 records stored twice`.
     #[must_use]
     pub const fn words(self) -> &'static str {
         self.row().0
@@ -47,18 +47,18 @@ impl DeliveryOutcome {
 /// How a record of a real client repeats an earlier one of its topic. A record counts in one way, the first that fits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repeat {
-    /// Its client got an error or no answer for the earlier one, and has sent it again:
+    /// The record's client got an error or no answer for the earlier one, and has sent it again:
     /// [`DeliveryOutcome::StoredTwice`].
     Retry,
-    /// It has the same key, value, headers and timestamp. MirrorMaker does that after a restart, and so does a test
-    /// that writes one value twice in a millisecond.
+    /// The record has the same key, value, headers and timestamp. MirrorMaker does that after a restart, and so does a
+    /// test that writes one value twice in a millisecond.
     SameTimestamp,
-    /// It has the same key, value and headers. Connect does that after a restart, and so does a heartbeat.
+    /// The record has the same key, value and headers. Connect does that after a restart, and so does a heartbeat.
     NewTimestamp,
 }
 
 impl Repeat {
-    /// Its name on the screen and in the terminal.
+    /// The name of this kind of duplicate on the screen and in the terminal.
     #[must_use]
     pub const fn words(self) -> &'static str {
         self.row().0

@@ -128,7 +128,7 @@ pub struct Acl {
     pub principal: Arc<str>,
     /// The kind of its resources.
     pub resource_type: ResourceType,
-    /// Their name. `*` is for all, unless it is a prefix.
+    /// The resources' name. `*` is for all, unless it is a prefix.
     pub name: Arc<str>,
     /// Whether it is for all names that begin with `name`.
     pub is_prefixed: bool,

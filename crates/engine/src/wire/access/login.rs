@@ -10,13 +10,13 @@ named! {
         /// A valid certificate and password, and ACLs for all that they do.
         #[default]
         Valid = "valid",
-        /// They use TLS, but not SASL.
+        /// The producers use TLS, but not SASL.
         NoPassword = "no-password",
-        /// Their password is wrong.
+        /// The producers' password is wrong.
         WrongPassword = "wrong-password",
-        /// Their user may read the topic, but has no ACL to write.
+        /// The producers' user may read the topic, but has no ACL to write.
         ReadOnly = "read-only",
-        /// Their certificate has expired.
+        /// The producers' certificate has expired.
         ExpiredCertificate = "expired-certificate",
     }
 }

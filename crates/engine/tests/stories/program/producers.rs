@@ -25,7 +25,7 @@ pub(crate) struct Outgoing<'a> {
 #[derive(Clone, Copy)]
 pub(crate) enum Sent {
     Stored(u16, Offset),
-    /// Its future has failed.
+    /// The record's future has failed.
     Failed(Exception),
     /// The call has thrown.
     Refused(Thrown),

@@ -16,11 +16,11 @@ const TIMES_TO_KNOW: u32 = 2;
 /// What the answers so far say about a question. A round takes the questions in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QuestionStatus {
-    /// It was missed, and has not been known twice in a row since.
+    /// The question was missed, and has not been known twice in a row since.
     Missed,
-    /// It was never answered.
+    /// The question was never answered.
     New,
-    /// It does not have to come back.
+    /// The question does not have to come back.
     Known,
 }
 

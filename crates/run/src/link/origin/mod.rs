@@ -20,9 +20,9 @@ pub struct Origin {
 /// The words of a handout. Both are plain text, and may be empty.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Task {
-    /// It replaces the title of the lesson.
+    /// Replaces the title of the lesson.
     pub title: String,
-    /// It is shown beside the run.
+    /// The text that is shown beside the run.
     pub text: String,
 }
 

@@ -23,7 +23,7 @@ pub enum TransactionOutcome {
 pub struct TransactionSpan {
     /// Time of its first record.
     pub from_us: Micros,
-    /// Its end; `None` while it is open.
+    /// The transaction's end; `None` while it is open.
     pub end: Option<(Micros, TransactionOutcome)>,
 }
 
@@ -39,7 +39,7 @@ pub struct IdTaken {
 /// The recent past of a producer with transactions, the oldest first.
 #[derive(Debug, Clone, Default)]
 pub struct TransactionHistory {
-    /// Its transactions.
+    /// The producer's transactions.
     pub spans: VecDeque<TransactionSpan>,
     /// The times at which it has taken its id.
     pub taken: VecDeque<IdTaken>,

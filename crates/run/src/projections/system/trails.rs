@@ -11,7 +11,7 @@ use partitura_engine::trace::{Event, Fact, Region};
 /// A thing that has happened to a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hop {
-    /// It was sent to the partition.
+    /// The record was sent to the partition.
     Sent(Party, PartitionId),
     /// The partition's leader has it, at that offset.
     Stored(PartitionId, Offset),
@@ -26,7 +26,7 @@ pub enum Hop {
 /// A record, and how far it has come.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Trail {
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
     /// Each hop once, the oldest first.
     pub hops: Vec<(Region, Hop)>,

@@ -29,9 +29,9 @@ pub struct Detour {
     pub since_us: Micros,
     /// The earliest time of its next attempt.
     pub due_us: Micros,
-    /// Its partition in the topic itself.
+    /// The record's partition in the topic itself.
     pub partition: u16,
-    /// It has not failed itself, but follows an earlier record with its key (`retry.keep.order`).
+    /// The record has not failed itself, but follows an earlier record with its key (`retry.keep.order`).
     pub follows: bool,
 }
 

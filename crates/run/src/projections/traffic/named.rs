@@ -11,9 +11,9 @@ use tiny_sort::stable::sort;
 /// A record of the story, and how far it has come.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NamedRecord {
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
-    /// Its value, if the scenario or a person gave it one.
+    /// The record's value, if the scenario or a person gave it one.
     pub text: Option<Rc<str>>,
     /// The key of its route.
     pub key: RouteKey,
@@ -25,7 +25,7 @@ pub struct NamedRecord {
     pub offset: Option<Offset>,
     /// Who was done with it first, and how.
     pub handled: Option<(Handler, HandledRecord)>,
-    /// Its place in the order in which the named records were handled, from 1; 0 before that.
+    /// The record's place in the order in which the named records were handled, from 1; 0 before that.
     pub turn: u32,
 }
 

@@ -34,7 +34,7 @@ pub struct Route {
 #[derive(Debug, Clone, Copy)]
 struct CountedRoute {
     to: (u16, RouteKey),
-    /// Its records in the window of the meter.
+    /// The route's records in the window of the meter.
     weight: f32,
     /// No record has taken it since the rule for keys changed.
     is_stale: bool,

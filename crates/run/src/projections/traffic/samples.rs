@@ -11,13 +11,13 @@ use std::collections::VecDeque;
 pub struct Sample {
     /// When the record was sent or processed.
     pub at_us: Micros,
-    /// Its producer, or its consumer.
+    /// The record's producer, or its consumer.
     pub node: NodeId,
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
     /// The key of its route.
     pub key: RouteKey,
-    /// Its partition.
+    /// The record's partition.
     pub partition: u16,
 }
 

@@ -42,7 +42,7 @@ impl Outcome {
 /// A record that a consumer is done with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct HandledRecord {
-    /// Its subject and its number.
+    /// The record's subject and its number.
     pub id: RecordId,
     /// The partition that it was read from.
     pub partition: u16,

@@ -20,7 +20,7 @@ pub struct ConsumerLoad<'a> {
     pub focus: Focus<'a>,
     /// The index of the partition.
     pub partition: u16,
-    /// Its owner.
+    /// The partition's owner.
     pub consumer: &'a ConsumerView,
     /// The number of consumers that share the work.
     pub consumers: usize,

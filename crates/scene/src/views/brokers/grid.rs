@@ -64,7 +64,7 @@ impl Parts {
 /// The frame of the picture.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Grid {
-    /// It is larger than its room if that has no place for all brokers and one row.
+    /// The picture is larger than its room if that has no place for all brokers and one row.
     pub(super) size: (f64, f64),
     /// The parts that have got room.
     pub(super) parts: Parts,

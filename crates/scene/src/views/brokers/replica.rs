@@ -99,7 +99,7 @@ struct Cell<'v> {
     shown: &'v [RecordView],
     /// How many records it has fewer than the longest copy.
     behind: u64,
-    /// Its process is gone. Its records are still there, and pale.
+    /// The replica's process is gone. Its records are still there, and pale.
     is_pale: bool,
 }
 

@@ -10,15 +10,15 @@ partitura_format::table! {
         Leader = ("leader", Ink::Text, "leader"),
         /// The controller's leader, but its process is down or paused.
         Absent = ("leader", Ink::Bad, "leader, but it does not answer"),
-        /// It acts as the leader, but the controller has elected another one.
+        /// The replica acts as the leader, but the controller has elected another one.
         Deposed = ("old leader", Ink::Bad, "old leader, does not know the new one yet"),
         InSync = ("follower", Ink::Soft, "follower, in sync"),
         /// Outside of the ISR, but it may lead (ELR, KIP-966).
         Eligible = ("eligible", Ink::Warn, "follower, out of sync, eligible to lead (ELR)"),
         OutOfSync = ("out of sync", Ink::Warn, "follower, out of sync"),
-        /// Its broker runs, but is fenced.
+        /// The replica's broker runs, but is fenced.
         Fenced = ("out of sync", Ink::Warn, "fenced"),
-        /// Its broker does not run.
+        /// The replica's broker does not run.
         Offline = ("offline", Ink::Soft, "offline"),
     }
 }

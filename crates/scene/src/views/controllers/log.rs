@@ -18,7 +18,7 @@ pub(super) struct MetadataLog<'r> {
 
 /// One copy of the log.
 pub(super) struct ReplicaLog<'r> {
-    /// Its number among the parts that move.
+    /// The replica's number among the parts that move.
     pub(super) part: u32,
     pub(super) rect: Rect,
     pub(super) entries: &'r [MetadataEntry],

@@ -5,18 +5,18 @@ use partitura_draw::{Point, Rect};
 /// What has become of the records of a block.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BlockState {
-    /// They are only in the page cache.
+    /// The records are only in the page cache.
     InMemory,
-    /// They are stored.
+    /// The records are stored.
     Stored,
-    /// They are gone.
+    /// The records are gone.
     Lost,
 }
 
 /// Some records that follow each other.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct RecordBlock {
-    /// Its first offset, divided by the records in a block. It stays the same while the block moves.
+    /// The block's first offset, divided by the records in a block. It stays the same while the block moves.
     pub(super) number: u64,
     /// Where it is now.
     pub(super) rect: Rect,

@@ -24,9 +24,9 @@ pub(super) struct Machine {
     pub(super) state: String,
     /// How full its disk is; `None` if the disk has no limit.
     pub(super) level: Option<DiskLevel>,
-    /// Its places.
+    /// The broker's places.
     pub(super) places: MachinePlaces,
-    /// Its copies of the topic, and then those of all other topics.
+    /// The broker's copies of the topic, and then those of all other topics.
     pub(super) lanes: Vec<ReplicaLane>,
     /// How records get from its memory to its disk; `None` while none are on that way.
     pub(super) way_to_disk: Option<WayToDisk>,
@@ -55,11 +55,11 @@ pub(super) enum WayToDisk {
 /// What a copy is in its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReplicaRole {
-    /// It leads.
+    /// The replica leads.
     Leader,
-    /// It follows, or its broker is down.
+    /// The replica follows, or its broker is down.
     Follower,
-    /// It runs, but is not in sync: a new copy, or one that was away.
+    /// The replica runs, but is not in sync: a new copy, or one that was away.
     CatchingUp,
 }
 
@@ -68,11 +68,11 @@ pub(super) enum ReplicaRole {
 pub(super) struct ReplicaLane {
     /// `None` for the copies of all other topics. Each of them is one block.
     pub(super) partition: Option<u16>,
-    /// Its role.
+    /// The replica's role.
     pub(super) role: ReplicaRole,
-    /// Its place on the disk. Its name is below.
+    /// The replica's place on the disk. Its name is below.
     pub(super) rect: Rect,
-    /// Its records, oldest first.
+    /// The replica's records, oldest first.
     pub(super) blocks: Vec<RecordBlock>,
     /// The number of its records on the disk, in memory only, and lost in the power cut that still lasts.
     pub(super) records: [u64; 3],
@@ -203,7 +203,7 @@ impl Machine {
         self.level.is_some() && self.places.memory.is_none()
     }
 
-    /// Its copy of a partition.
+    /// The broker's copy of a partition.
     pub(super) fn lane(&self, partition: u16) -> Option<&ReplicaLane> {
         self.lanes.iter().find(|lane| lane.partition == Some(partition))
     }

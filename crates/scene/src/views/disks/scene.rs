@@ -21,7 +21,7 @@ const LINE: f64 = 20.0;
 /// The picture of *Disks*, in CSS pixels.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct DisksScene {
-    /// Its width and its height. With many brokers it is higher than the stage.
+    /// The picture's width and its height. With many brokers it is higher than the stage.
     pub(super) size: (f64, f64),
     /// The brokers, rack by rack.
     pub(super) machines: Vec<Machine>,
@@ -51,7 +51,7 @@ pub(super) struct RackFrame {
 /// The acknowledgements that the producers have.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Receipts {
-    /// Their box. Its words are at the top.
+    /// The acknowledgements' box. Its words are at the top.
     pub(super) rect: Rect,
     /// The acknowledged records; the lost ones come last.
     pub(super) blocks: Vec<RecordBlock>,

@@ -43,9 +43,9 @@ pub(crate) enum Station {
 pub(super) struct FlowRecord {
     pub(super) id: FlowRecordId,
     pub(super) mark: KeyMark,
-    /// Its offset, while it is in a lane.
+    /// The record's offset, while it is in a lane.
     pub(super) offset: Option<Offset>,
-    /// It is not of the story, and steps back.
+    /// The record is not of the story, and steps back.
     pub(super) is_quiet: bool,
     pub(super) look: RecordLook,
     pub(super) title: Option<RecordTitle>,
@@ -84,7 +84,7 @@ impl FlowRecordId {
 }
 
 impl Station {
-    /// Its number among the stops of a tile.
+    /// The station's number among the stops of a tile.
     pub(super) fn stop(self) -> usize {
         let (kind, number) = match self {
             Self::Source => (0, 0),
@@ -105,7 +105,7 @@ impl Station {
 pub(super) struct PlacedRecord {
     pub(super) record: FlowRecord,
     pub(super) rect: Rect,
-    /// It has no place of its own, and vanishes into the bar of a pile.
+    /// The record has no place of its own, and vanishes into the bar of a pile.
     pub(super) merges: bool,
 }
 

@@ -134,7 +134,7 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
 /// An assignor, or the protocol of KIP-848.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rival {
-    /// Its value in `partition.assignment.strategy`, or `KIP-848`.
+    /// The assignor's value in `partition.assignment.strategy`, or `KIP-848`.
     pub name: &'static str,
     /// What it does.
     pub about: &'static str,

@@ -16,7 +16,7 @@ pub(crate) struct ChartLane {
     pub(crate) id: String,
     /// The number of the member; `None` in the lane of a partition.
     pub(crate) consumer: Option<u8>,
-    /// Its name on the left: `consumer 4`, `P2`.
+    /// The lane's name on the left: `consumer 4`, `P2`.
     pub(crate) title: String,
     /// `worker-1`, `working`
     pub(crate) notes: Vec<String>,
@@ -26,9 +26,9 @@ pub(crate) struct ChartLane {
     pub(crate) does: Option<MemberDoes>,
     /// Whether the process of the member was killed.
     pub(crate) is_crashed: bool,
-    /// Its upper edge, in pixels.
+    /// The lane's upper edge, in pixels.
     pub(crate) y: f64,
-    /// Its height, in pixels.
+    /// The lane's height, in pixels.
     pub(crate) h: f64,
     /// The past states of a member.
     pub(crate) strip: Vec<Piece>,
@@ -41,9 +41,9 @@ pub(crate) struct ChartLane {
 /// A state of a member.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Piece {
-    /// Its left edge, in pixels.
+    /// The piece's left edge, in pixels.
     pub(crate) x: f64,
-    /// Its width, in pixels.
+    /// The piece's width, in pixels.
     pub(crate) w: f64,
     /// Decides its colour: see [`member_state`](crate::process::history::member_state).
     pub(crate) does: MemberDoes,
@@ -54,13 +54,13 @@ pub(crate) struct Piece {
 /// A period of ownership, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Bar {
-    /// Its left edge, in pixels.
+    /// The bar's left edge, in pixels.
     pub(crate) x: f64,
-    /// Its width, in pixels. It can be less than one.
+    /// The bar's width, in pixels. It can be less than one.
     pub(crate) w: f64,
-    /// Its upper edge, in pixels.
+    /// The bar's upper edge, in pixels.
     pub(crate) y: f64,
-    /// Its height, in pixels. The more rows a chart has, the lower they are.
+    /// The bar's height, in pixels. The more rows a chart has, the lower they are.
     pub(crate) h: f64,
     /// Index of its colour.
     pub(crate) ink: u16,
@@ -77,13 +77,13 @@ pub(crate) struct Bar {
 /// A time in which a partition had no owner. It is at least one pixel wide.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Gap {
-    /// Its left edge, in pixels.
+    /// The gap's left edge, in pixels.
     pub(crate) x: f64,
-    /// Its width, in pixels.
+    /// The gap's width, in pixels.
     pub(crate) w: f64,
-    /// Its upper edge, in pixels.
+    /// The gap's upper edge, in pixels.
     pub(crate) y: f64,
-    /// Its height, in pixels.
+    /// The gap's height, in pixels.
     pub(crate) h: f64,
     /// The duration; `None` without space.
     pub(crate) label: Option<String>,

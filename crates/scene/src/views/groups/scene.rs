@@ -108,11 +108,11 @@ pub struct Person {
     pub consumer: u8,
     /// `group.instance.id` of a static member.
     pub instance: Option<String>,
-    /// Its present state.
+    /// The member's present state.
     pub does: MemberDoes,
     /// Whether its process was killed, and not closed.
     pub is_crashed: bool,
-    /// Its state in words, more precise than `does`: `200 ms each`.
+    /// The member's state in words, more precise than `does`: `200 ms each`.
     pub state: String,
     /// What is wrong with it, or with its partitions.
     pub mark: Option<SymptomMark>,
@@ -121,7 +121,7 @@ pub struct Person {
 /// A rebalance with its reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExplainedRebalance {
-    /// Its times, its generation, and the number of moved partitions.
+    /// The rebalance's times, its generation, and the number of moved partitions.
     pub rebalance: Rebalance,
     /// What began it, in a few words.
     pub why: String,

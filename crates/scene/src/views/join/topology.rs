@@ -57,7 +57,7 @@ impl<'w> Topology<'w> {
         })
     }
 
-    /// Its topics, from left to right.
+    /// The application's topics, from left to right.
     pub(super) fn topics(&self) -> impl Iterator<Item = (TopicRole, Focus<'w>)> {
         let origin = self.repartition.map(|topic| (TopicRole::Origin, topic));
         let table = self.table.map(|topic| (TopicRole::Table, topic));

@@ -8,11 +8,11 @@ use partitura_keys::{ClientHash, KeyAt, Keys, moved};
 /// A key that gets another partition.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MoveRow {
-    /// Its letters and colour.
+    /// The key's letters and colour.
     pub tile: KeyMark,
     /// The whole key.
     pub text: String,
-    /// Its share of the load, formatted in percent.
+    /// The key's share of the load, formatted in percent.
     pub share: String,
     /// From and to.
     pub way: (u32, u32),

@@ -22,7 +22,7 @@ pub struct PlaceRow {
 pub struct ClientRow {
     /// The name of the library.
     pub name: &'static str,
-    /// Its language and the version whose rule is used.
+    /// The client's language and the version whose rule is used.
     pub version: String,
     /// The setting that chooses the partitioner, as the library writes it.
     pub setting: &'static str,

@@ -11,7 +11,7 @@ use partitura_run::symptom::Heat;
 pub struct PartitionLoad {
     /// Of the load.
     pub share: String,
-    /// Its share over a fair one: `×1.73`.
+    /// The partition's share over a fair one: `×1.73`.
     pub over: String,
     /// Decides the colour of its bar.
     pub heat: Heat,
@@ -26,11 +26,11 @@ pub struct PartitionLoad {
 /// One of the heaviest keys.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopKey {
-    /// Its letters and colour.
+    /// The key's letters and colour.
     pub tile: KeyMark,
     /// The whole key.
     pub text: String,
-    /// Its share of the load, formatted in percent.
+    /// The key's share of the load, formatted in percent.
     pub share: String,
     /// Length of its bar in percent.
     pub bar: u64,

@@ -8,7 +8,7 @@ use partitura_format::{grouped, signed};
 pub struct HashStep {
     /// The operation: `h = h × m`.
     pub what: String,
-    /// Its result, mostly as 32 bits in hexadecimal.
+    /// The step's result, mostly as 32 bits in hexadecimal.
     pub value: String,
     /// The title of the part that begins here.
     pub title: Option<String>,
@@ -89,7 +89,7 @@ fn shown(bytes: &[u8]) -> String {
 pub struct Glyph {
     /// The character itself, or a symbol if it is invisible.
     pub shown: String,
-    /// Its UTF-8 bytes in hexadecimal.
+    /// The character's UTF-8 bytes in hexadecimal.
     pub hex: Vec<String>,
 }
 

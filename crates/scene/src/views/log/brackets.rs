@@ -11,7 +11,7 @@ const LEVELS: usize = 3;
 /// The state of a transaction in one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Outcome {
-    /// Its producer can still add records.
+    /// The transaction's producer can still add records.
     Open,
     /// The coordinator has decided, but the marker is not here yet.
     Decided,
@@ -52,7 +52,7 @@ pub(crate) struct Bracket {
     pub(crate) producer: ProducerId,
     /// Indexes in [`LogStrip::columns`]. An open transaction reaches to the end of the log.
     pub(crate) columns: Range<usize>,
-    /// Its row, from 0 to 2. Brackets that overlap have different ones.
+    /// The bracket's row, from 0 to 2. Brackets that overlap have different ones.
     pub(crate) level: usize,
     /// Decides its colour and its text.
     pub(crate) outcome: Outcome,

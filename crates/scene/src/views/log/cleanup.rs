@@ -10,13 +10,13 @@ use partitura_format::{bytes_down, counted, grouped, percent_rounded, time_exact
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum SegmentState {
     Deleted,
-    /// It is in the remote store.
+    /// The segment is in the remote store.
     Remote,
     /// Several segments share the frame.
     Many,
     /// The next check of retention deletes it.
     Expired,
-    /// It gets the new records.
+    /// The segment gets the new records.
     Active,
     /// The cleaner has compacted it.
     Clean,

@@ -28,9 +28,9 @@ pub(crate) struct Lifetime {
 /// A timestamp outside of the time that a topic keeps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Beyond {
-    /// It was too old when it was sent.
+    /// The timestamp was too old when it was sent.
     Past,
-    /// It is later than the broker's clock.
+    /// The timestamp is later than the broker's clock.
     Future,
 }
 

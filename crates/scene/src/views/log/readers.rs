@@ -16,7 +16,7 @@ use partitura_lesson::IntendedSymptom;
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Reader {
-    /// Its `group.id`.
+    /// The group's `group.id`.
     pub(crate) group: String,
     /// `isolation.level`, if the run has transactions. That of real clients is not in the setup.
     pub(crate) level: &'static str,
@@ -28,7 +28,7 @@ pub(crate) struct Reader {
     pub(crate) reach: usize,
     /// The columns whose records its application has got.
     pub(crate) got: Vec<usize>,
-    /// Its committed offset and its lag, in words.
+    /// The group's committed offset and its lag, in words.
     pub(crate) metrics: String,
     /// Records that it has missed or processed twice; only counts above 0.
     pub(crate) counts: Vec<ReaderCount>,

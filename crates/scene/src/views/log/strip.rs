@@ -32,7 +32,7 @@ pub(crate) struct StripColumn {
     pub(crate) transaction: Option<ProducerId>,
     /// The first offset of its batch.
     pub(crate) batch: Option<Offset>,
-    /// Its share of the bytes of its batch, as that is stored; `None` without a batch.
+    /// The column's share of the bytes of its batch, as that is stored; `None` without a batch.
     pub(crate) bytes: Option<u32>,
 }
 
@@ -49,7 +49,7 @@ pub(crate) enum ColumnContent {
         /// The last word of its value, if the scenario or a person gave it one: `Bern` for `lives in Bern`.
         /// A bare number is left out, because it looks like an offset.
         value: Option<String>,
-        /// Its value is null, so compaction deletes its key.
+        /// The record's value is null, so compaction deletes its key.
         is_tombstone: bool,
     },
     /// The control record that ends a transaction.

@@ -59,7 +59,7 @@ impl<'r> OtherSide<'r> {
         self.model.held_by(index) - u64::from(work.is_some())
     }
 
-    /// Its first consumers, in a column that ends at `right`.
+    /// The broker's first consumers, in a column that ends at `right`.
     pub(super) fn workers(&self, sheet: &Sheet, row: &Row, right: f64) -> Vec<Worker> {
         let beside = sheet.run.world().beside_other_brokers();
         let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);

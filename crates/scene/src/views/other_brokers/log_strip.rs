@@ -21,7 +21,7 @@ const MIN_TILE: f64 = 8.0;
 pub(super) enum StoredState {
     Waiting,
     Done,
-    /// It has failed. If it comes again after a delay, this share of the delay is left.
+    /// The record has failed. If it comes again after a delay, this share of the delay is left.
     Failed(Option<f64>),
 }
 

@@ -102,7 +102,7 @@ impl Row {
         sheet.layer(format!("row-{}-{name}", self.number), shapes);
     }
 
-    /// Its frame, with the broker's name and a note.
+    /// The row's frame, with the broker's name and a note.
     pub(super) fn draw_panel(&self, sheet: &mut Sheet, name: &str, note: &str) {
         let mut shapes = vec![Ink::Line.stroke(1.5).rect(self.panel, 12.0)];
         let start = Point::new(self.body.x + 3.0, self.panel.y + Self::title_height(sheet) / 2.0 + 2.0);

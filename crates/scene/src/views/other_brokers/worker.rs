@@ -9,11 +9,11 @@ use partitura_engine::base::Micros;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum WorkerState {
     Usual,
-    /// It needs more time for a job than the others.
+    /// The consumer needs more time for a job than the others.
     Slow,
-    /// It is frozen, or hangs.
+    /// The consumer is frozen, or hangs.
     Stuck,
-    /// It was closed in good order.
+    /// The consumer was closed in good order.
     Closed,
     Down,
 }

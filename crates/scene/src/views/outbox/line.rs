@@ -8,11 +8,11 @@ use partitura_run::projections::requests::Request;
 /// What a request lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Gap {
-    /// Its row has no event, and none will come.
+    /// The request's row has no event, and none will come.
     NoEvent,
-    /// Its event has no row, and none will come.
+    /// The request's event has no row, and none will come.
     NoRow,
-    /// Its event is in the outbox, and Kafka Connect has not read it yet.
+    /// The request's event is in the outbox, and Kafka Connect has not read it yet.
     Waits,
 }
 
@@ -21,7 +21,7 @@ pub(super) enum Gap {
 pub(super) enum Place {
     Row,
     Outbox,
-    /// Its first event in the topic, or a repeated one.
+    /// The request's first event in the topic, or a repeated one.
     Event(bool),
     /// The same for its effects, in the group at that place in the picture.
     Effect(u16, bool),

@@ -57,11 +57,11 @@ pub struct Arrow {
 /// A record in a retry topic or among the dead letters.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Waiting {
-    /// Its letter, colour and name.
+    /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// Its place, and when it is due.
+    /// The record's place, and when it is due.
     pub words: String,
-    /// Its delay is over, or it is on its way back to the main topic.
+    /// The record's delay is over, or it is on its way back to the main topic.
     pub is_due: bool,
 }
 

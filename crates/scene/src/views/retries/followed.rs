@@ -14,7 +14,7 @@ use partitura_run::{RecordName, Run};
 /// The way of the chosen record.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {
-    /// Its letter, colour and name.
+    /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// Where it is now, or how it ended: `on its way`.
     pub state: String,

@@ -12,7 +12,7 @@ use partitura_run::why::node;
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StandRow {
-    /// Its letter, colour and name.
+    /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
@@ -35,7 +35,7 @@ pub struct StandRow {
 /// A failed record that was never processed.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SkippedRow {
-    /// Its letter, colour and name.
+    /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
@@ -141,9 +141,9 @@ impl StandRow {
 /// A record in the dead-letter topic.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LetterRow {
-    /// Its letter, colour and name.
+    /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// Its partition and offset in the dead-letter topic, which a redrive needs.
+    /// The record's partition and offset in the dead-letter topic, which a redrive needs.
     pub at: (u16, Offset),
     /// The name of its last error.
     pub error: &'static str,
@@ -155,7 +155,7 @@ pub struct LetterRow {
     pub age: String,
     /// How often it was sent back.
     pub redrives: u32,
-    /// It is being sent back to the main topic.
+    /// The record is being sent back to the main topic.
     pub is_leaving: bool,
 }
 

@@ -23,9 +23,9 @@ pub(super) type Written = (RecordId, Schema);
 /// Why a client has stopped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Halt {
-    /// It has no answer from the registry.
+    /// The client has no answer from the registry.
     Waits,
-    /// Its schema does not fit.
+    /// The client's schema does not fit.
     Misfit,
 }
 
@@ -44,7 +44,7 @@ pub(super) struct Writer {
 /// The shown group, as one of its consumers.
 pub(super) struct Reader<'r> {
     pub(super) schema: Schema,
-    /// Its number; `None` if no consumer runs.
+    /// The consumer's number; `None` if no consumer runs.
     pub(super) consumer: Option<u8>,
     pub(super) cache: &'r [(u8, Schema)],
     pub(super) halt: Option<Halt>,

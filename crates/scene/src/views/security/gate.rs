@@ -16,7 +16,7 @@ impl Gate {
         [["TLS", "TLS"], ["SASL", "SASL"], ["ACL", "ACL"]][self as usize]
     }
 
-    /// Its symbol, in a square of that size.
+    /// The gate's symbol, in a square of that size.
     pub(super) fn symbol(self, centre: Point, size: f64, ink: Ink) -> Vec<Shape> {
         let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
         let point = |x: f64, y: f64| Point::new(centre.x + x * size, centre.y + y * size);

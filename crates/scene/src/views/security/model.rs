@@ -34,9 +34,10 @@ pub(super) struct Application<'w> {
 
 /// What an application does with records.
 pub(super) enum Work<'w> {
-    /// It writes to that topic.
+    /// The application writes to that topic.
     Writes(Focus<'w>),
-    /// It reads these topics. Each has the records that it has read once, and those that it has read again.
+    /// The application reads these topics. Each has the records that it has read once, and those that it has read
+    /// again.
     Reads(Vec<(Focus<'w>, u64, u64)>),
     /// The picture has only its permissions.
     Other,

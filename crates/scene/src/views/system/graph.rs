@@ -35,10 +35,10 @@ pub(super) enum Part {
 
 /// A part of the run.
 pub(super) struct Node<'w> {
-    /// Its name after `part` in a lesson.
+    /// The part's name after `part` in a lesson.
     pub(super) name: String,
     pub(super) part: Part,
-    /// Its topic and its group, in the world of its region.
+    /// The part's topic and its group, in the world of its region.
     pub(super) focus: Focus<'w>,
     /// A run with one region has only east.
     pub(super) region: Region,

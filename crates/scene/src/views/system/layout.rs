@@ -81,7 +81,7 @@ pub(super) struct MapLayout {
     pub(super) max_rows: usize,
     /// The width of the gap between two columns.
     pub(super) gap: f64,
-    /// It is larger than the room if even the smallest nodes do not fit.
+    /// The map is larger than the room if even the smallest nodes do not fit.
     pub(super) size: (f64, f64),
 }
 

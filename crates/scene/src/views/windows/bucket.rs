@@ -11,7 +11,7 @@ const WALL: f64 = 4.0;
 
 /// A bucket that gets narrower towards its floor.
 pub(super) struct Bucket {
-    /// It is as wide as its mouth.
+    /// The rectangle is as wide as its mouth.
     pub(super) rect: Rect,
     /// By how much each wall leans in.
     lean: f64,

@@ -39,7 +39,7 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// Its place among all windows. The one in which the run begins has 0 or −1.
+    /// The window's place among all windows. The one in which the run begins has 0 or −1.
     pub(super) fn number(&self) -> i64 {
         self.start.div_euclid(self.end - self.start)
     }

@@ -22,9 +22,9 @@ const RESUBSCRIBE_US: Micros = 1_000_000;
 enum Connection {
     /// The consumer subscribes at this time, if it runs.
     Wanted(Micros),
-    /// It has been open since this time.
+    /// The connection has been open since this time.
     Open(Micros),
-    /// Its process has ended.
+    /// The consumer's process has ended.
     Gone,
 }
 
@@ -50,7 +50,7 @@ pub struct MessageInWork {
 /// One consumer.
 #[derive(Debug, Clone)]
 pub struct OtherConsumer {
-    /// Its time for one message.
+    /// The consumer's time for one message.
     processing_us: Micros,
     connection: Connection,
     /// When its process was frozen.
@@ -83,7 +83,7 @@ impl OtherConsumer {
         self.frozen_us.is_some() || self.is_stalled
     }
 
-    /// Its time for the next message.
+    /// The consumer's time for the next message.
     pub fn processing_us(&self) -> Micros {
         self.processing_us
     }

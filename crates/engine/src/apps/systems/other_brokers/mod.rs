@@ -198,7 +198,7 @@ impl OtherBroker {
         self.product.rules().queued().map(|(item, _)| item)
     }
 
-    /// Its consumers.
+    /// The broker's consumers.
     pub fn consumers(&self) -> &[OtherConsumer] {
         &self.consumers
     }

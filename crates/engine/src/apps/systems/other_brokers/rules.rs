@@ -9,7 +9,7 @@ pub type DeliveryTag = u64;
 /// A message that a producer sends.
 #[derive(Debug, Clone, Copy)]
 pub struct Publication<'k, T> {
-    /// Its content, which the rules do not read.
+    /// The message's content, which the rules do not read.
     pub body: T,
     /// RabbitMQ's routing key, the message group of SQS, or Pulsar's key.
     pub key: &'k str,
@@ -22,7 +22,7 @@ pub struct Publication<'k, T> {
 /// A consumer that wants messages.
 #[derive(Debug, Clone, Copy)]
 pub struct Subscriber<'n> {
-    /// Its number in all other calls.
+    /// The consumer's number in all other calls.
     pub id: usize,
     /// Pulsar chooses consumers by their names.
     pub name: &'n str,
@@ -37,7 +37,7 @@ pub struct ConsumerBusy;
 /// A message as an application gets it.
 #[derive(Debug, Clone, Copy)]
 pub struct Delivery<T> {
-    /// Its content.
+    /// The message's content.
     pub body: T,
     /// What its acknowledgement must name.
     pub tag: DeliveryTag,
@@ -50,9 +50,9 @@ pub struct Delivery<T> {
 /// Something that a broker has done, other than a delivery.
 #[derive(Debug, Clone, Copy)]
 pub enum BrokerNotice<T> {
-    /// It has taken a delivered message back, for this reason.
+    /// The broker has taken a delivered message back, for this reason.
     Returned(T, &'static str),
-    /// It has made a message a dead letter.
+    /// The broker has made a message a dead letter.
     Dead {
         /// The message.
         body: T,
@@ -61,7 +61,7 @@ pub enum BrokerNotice<T> {
         /// The reason, as RabbitMQ names it: `delivery_limit` or `rejected`.
         reason: &'static str,
     },
-    /// It has not taken a message, for this reason.
+    /// The broker has not taken a message, for this reason.
     Dropped(T, &'static str),
     /// Another broker of Pulsar owns the topic.
     TakenOver,
@@ -74,7 +74,7 @@ pub enum BrokerNotice<T> {
 pub struct KeepAlive {
     /// The broker checks a connection this often, from its beginning on.
     pub interval_us: Micros,
-    /// It closes the connection at this check after the last sign of life.
+    /// The broker closes the connection at this check after the last sign of life.
     pub checks: u64,
 }
 

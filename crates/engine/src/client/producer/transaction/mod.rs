@@ -23,15 +23,15 @@ named! {
         /// Before `initTransactions()`.
         #[default]
         Uninitialized = "UNINITIALIZED",
-        /// It waits for a producer id and an epoch.
+        /// The producer waits for a producer id and an epoch.
         Initializing = "INITIALIZING",
         /// Between two transactions.
         Ready = "READY",
         /// After `beginTransaction()`.
         InTransaction = "IN_TRANSACTION",
-        /// It sends its last records, and then EndTxn.
+        /// The producer sends its last records, and then EndTxn.
         Committing = "COMMITTING_TRANSACTION",
-        /// It drops the records that it has not sent, and then sends EndTxn.
+        /// The producer drops the records that it has not sent, and then sends EndTxn.
         Aborting = "ABORTING_TRANSACTION",
         /// Only an abort is allowed.
         AbortableError = "ABORTABLE_ERROR",

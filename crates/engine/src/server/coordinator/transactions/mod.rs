@@ -42,7 +42,7 @@ pub(crate) struct TransactionShard {
 
 #[derive(Debug, Clone)]
 struct Entry {
-    /// Its partition of `__transaction_state`.
+    /// The transactional id's partition of `__transaction_state`.
     partition: PartitionId,
     /// `None` until the first state is committed.
     metadata: Option<TransactionMetadata>,

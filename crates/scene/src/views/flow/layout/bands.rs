@@ -24,10 +24,10 @@ const SPLIT_MS: f64 = 2_000.0;
 pub(in crate::views::flow) struct PlacedBand {
     /// `None` for the line of a typed key.
     pub(in crate::views::flow) id: Option<BandId>,
-    /// Its place in the lanes.
+    /// The band's place in the lanes.
     pub(in crate::views::flow) lane: usize,
     pub(in crate::views::flow) width: f64,
-    /// Its centre line: at the source, where it has split off, behind the hash, and at the lane.
+    /// The band's centre line: at the source, where it has split off, behind the hash, and at the lane.
     pub(in crate::views::flow) points: [Point; 4],
 }
 

@@ -14,7 +14,7 @@ use partitura_run::symptom::{Symptom, SymptomArea};
 struct ColumnHead {
     /// For tests: `keys`.
     name: &'static str,
-    /// Its left edge and its width.
+    /// The heading's left edge and its width.
     span: (f64, f64),
     /// What it says.
     text: String,

@@ -19,7 +19,7 @@ use partitura_lesson::ViewId;
 pub(in crate::views::flow) struct PlacedLane {
     pub(in crate::views::flow) partition: Option<u16>,
     pub(in crate::views::flow) rect: Rect,
-    /// Its centre line after the movement that is under way.
+    /// The lane's centre line after the movement that is under way.
     pub(super) goal_y: f64,
     /// The widths of its bands together, and their number.
     pub(in crate::views::flow) inflow: f64,

@@ -15,7 +15,7 @@ use partitura_lesson::ViewId;
 pub(in crate::views::flow) struct PlacedSideLane {
     pub(in crate::views::flow) station: Station,
     pub(in crate::views::flow) rect: Rect,
-    /// Its consumers. The dead-letter topic has none.
+    /// The topic's consumers. The dead-letter topic has none.
     pub(in crate::views::flow) card: Option<PlacedCard>,
     /// From the rail on the right, back to the entrance of the lane.
     pub(in crate::views::flow) chute: [Point; 4],

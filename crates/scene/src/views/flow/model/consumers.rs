@@ -24,13 +24,13 @@ pub(in crate::views::flow) struct FlowConsumer {
     pub(in crate::views::flow) node: Option<NodeId>,
     pub(in crate::views::flow) name: String,
     pub(in crate::views::flow) mood: Mood,
-    /// Its state in words, unless it simply works.
+    /// The consumer's state in words, unless it simply works.
     pub(in crate::views::flow) notice: Option<String>,
     pub(in crate::views::flow) severity: Option<Severity>,
     /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
     pub(in crate::views::flow) busy: Option<f64>,
-    /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that is left,
-    /// and that time in words.
+    /// The consumer's session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that
+    /// is left, and that time in words.
     pub(in crate::views::flow) timeout: Option<(f64, String)>,
     /// The records that the consumer has handled, the newest first. With workers, the records that they are processing.
     pub(in crate::views::flow) records: Vec<FlowRecord>,

@@ -7,7 +7,7 @@ use partitura_lesson::Target;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowSender {
-    /// Its label in the open step, or else `producer 2`.
+    /// The producer's label in the open step, or else `producer 2`.
     pub(in crate::views::flow) name: String,
     /// The name of its hash function.
     pub(in crate::views::flow) hash: &'static str,

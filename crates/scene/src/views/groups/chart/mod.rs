@@ -115,7 +115,7 @@ impl Axis {
 /// A rebalance, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct RebalanceBand {
-    /// Its left edge, in pixels.
+    /// The band's left edge, in pixels.
     pub(crate) x: f64,
     /// At least [`NARROWEST`].
     pub(crate) w: f64,
@@ -136,9 +136,9 @@ pub(crate) struct RebalanceBand {
 /// Two lines above a band.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct RebalanceLabel {
-    /// Its left edge, in pixels.
+    /// The label's left edge, in pixels.
     pub(crate) x: f64,
-    /// Its estimated width, in pixels.
+    /// The label's estimated width, in pixels.
     pub(crate) w: f64,
     /// Whether the band is at its right end.
     pub(crate) is_left: bool,

@@ -72,7 +72,7 @@ pub(crate) struct Topic {
 /// One replica's log.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ReplicaLog {
-    /// Its partition and its broker.
+    /// The replica's partition and its broker.
     pub(crate) id: OpenedReplica,
     /// Set if it is the remote store, and no broker's copy.
     pub(crate) store: Option<StoreRow>,
@@ -83,9 +83,9 @@ pub(crate) struct ReplicaLog {
     /// Whether it is the copy that consumers read, or would read.
     pub(crate) is_read: bool,
     pub(crate) is_leader: bool,
-    /// Its broker does not run. The log is shown as it lies on the disk.
+    /// The replica's broker does not run. The log is shown as it lies on the disk.
     pub(crate) is_down: bool,
-    /// Its records and segments.
+    /// The replica's records and segments.
     pub(crate) strip: LogStrip,
     /// For each frame of the strip: its state, and the same in words.
     pub(crate) states: Vec<(SegmentState, String)>,
@@ -93,7 +93,7 @@ pub(crate) struct ReplicaLog {
     pub(crate) lifetimes: Vec<Option<Lifetime>>,
     /// For each column: the outcome of its transaction.
     pub(crate) outcomes: Vec<Option<Outcome>>,
-    /// Its transactions, as far as they are in the strip.
+    /// The replica's transactions, as far as they are in the strip.
     pub(crate) brackets: Vec<Bracket>,
     /// Whether a transaction that has not ended has this partition.
     pub(crate) is_in_transaction: bool,
@@ -101,9 +101,9 @@ pub(crate) struct ReplicaLog {
     pub(crate) lines: [Option<usize>; 2],
     /// At most three groups. Only the copy that consumers read has any.
     pub(crate) readers: Vec<Reader>,
-    /// Its first and its next offset, in words.
+    /// The replica's first and its next offset, in words.
     pub(crate) metrics: String,
-    /// Its size, in words.
+    /// The replica's size, in words.
     pub(crate) size: String,
     /// For each column: its width, from 0 to 1, in proportion to its bytes. Empty if all columns are equally wide.
     pub(crate) widths: Vec<f64>,

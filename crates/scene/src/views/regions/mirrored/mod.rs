@@ -63,7 +63,7 @@ impl<'w> Column<'w> {
         [(&self.pair.source, self.source_lane), (&self.pair.copy, self.copy_lane)]
     }
 
-    /// Its left and its right edge.
+    /// The column's left and its right edge.
     fn edges(&self) -> (f64, f64) {
         (self.source_lane.x, self.source_lane.right())
     }
