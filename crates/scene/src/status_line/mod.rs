@@ -34,7 +34,7 @@ pub struct StatusLine {
 }
 
 impl StatusLine {
-    /// `troubles` are those of that side. `None` if there is nothing to report, and while a question is open: the line
+    /// `symptoms` are those of that side. `None` if there is nothing to report, and while a question is open: the line
     /// could be its answer.
     pub fn from_playback(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         if playback.is_asking() {

@@ -288,8 +288,8 @@ mod tests {
             for field in named.filter(is_name) {
                 let is_part = matches!(*name, "Share" | "Work");
                 let is_exception = field == "exception" && fields.contains(&"why");
-                let is_of_permission =
-                    ["user", "operation", "resource_type", "resource"].contains(&field) && fields.contains(&"right");
+                let is_of_permission = ["user", "operation", "resource_type", "resource"].contains(&field)
+                    && fields.contains(&"permission");
                 assert!(
                     is_part || is_exception || is_of_permission || fields.contains(&field),
                     "{name} has no field {field}"

@@ -12,7 +12,7 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
         trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
         page "refused {client}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
         event "denied" "a broker refuses a request, because no ACL authorizes its user",
-    /// Client: its application gets an exception, because no ACL authorizes its user. `right` is the one to grant.
+    /// Client: its application gets an exception, because no ACL authorizes its user. `permission` is the one to add.
     /// With `fails_send`, `send()` has not taken a record. A failed batch has a `RecordsFailed`, too.
     251 NotAuthorized { error: ErrorCode, permission: Permission, fails_send: bool } =>
         trace "throws {error}: {user} has no {operation} on {resource_type} {resource}",

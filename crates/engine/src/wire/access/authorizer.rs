@@ -82,7 +82,7 @@ impl<'a> Permissions<'a> {
         self.allows(permission.operation, permission.resource_type, &permission.name)
     }
 
-    /// The ACLs that allow or deny the principal what `right` allows.
+    /// The ACLs that allow or deny the principal what `permission` allows.
     pub fn deciding(self, permission: &Acl) -> impl Iterator<Item = &'a Acl> {
         self.authorizer.acls.iter().filter(move |acl| {
             acl.covers(permission.resource_type, &permission.name)

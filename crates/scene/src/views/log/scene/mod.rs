@@ -114,7 +114,7 @@ pub(crate) struct ReplicaLog {
 }
 
 impl LogScene {
-    /// The open step of a lesson points at parts of the topic in `shown`. `troubles` are those of that topic.
+    /// The open step of a lesson points at parts of the topic in `shown`. `symptoms` are those of that topic.
     pub(crate) fn from_world(
         shown: Focus,
         palette: &Palette,
