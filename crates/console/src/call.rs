@@ -31,7 +31,7 @@ pub(crate) struct Call<'c> {
     pub(crate) options: Options,
     /// The broker that answers, after [`Call::connect`].
     pub(crate) broker: BrokerId,
-    /// The user, after [`Call::authentication`]; `None` for the operator.
+    /// The user, after [`Call::authenticate`]; `None` for the operator.
     pub(crate) user: Option<String>,
     /// Whether the call has changed anything.
     pub(crate) has_acted: bool,

@@ -5,7 +5,7 @@
 //! # A run in four steps
 //!
 //! 1. **Build a world.** A [`Setup`](setup::Setup) describes the cluster, its topics and its clients. Change it with
-//!    the settings of Kafka, and [`validate`](setup::validate) it. [`World::new`](sim::World::new) starts all nodes.
+//!    the settings of Kafka, and [`validate`](setup::validate()) it. [`World::new`](sim::World::new) starts all nodes.
 //! 2. **Drive it.** [`World::run_until`](sim::World::run_until) handles all inputs up to a moment of virtual time, in
 //!    microseconds. [`World::step`](sim::World::step) handles one. Nothing happens between two calls.
 //! 3. **Inject a fault.** A [`Command`](sim::Command) crashes a process, cuts a link or changes a setting.

@@ -2,10 +2,10 @@
 //! compares changes of the keys or of the number of partitions. It has no I/O, no clock and no browser code, so that
 //! the page and the command line can both use it.
 //!
-//! [`detect`] guesses a [`Layout`] from the first bytes of a file. An [`Importer`] reads the file in chunks of any size
-//! and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with the reasons. From the keys follow
-//! the [`Shares`] of the partitions, the keys that would be [`Moved`] with another number of partitions, the effect of
-//! [`Salted`] keys, and a [`Workload`] for a run.
+//! [`detect()`] guesses a [`Layout`] from the first bytes of a file. An [`Importer`] reads the file in chunks of any
+//! size and returns an [`Import`]: the [`Keys`] with their weights, and the bad rows with the reasons. From the keys
+//! follow the [`Shares`] of the partitions, the keys that would be [`Moved`] with another number of partitions, the
+//! effect of [`Salted`] keys, and a [`Workload`] for a run.
 //!
 //! Weights are integers in millionths, and ratios are in thousandths, so that each platform computes the same digits.
 

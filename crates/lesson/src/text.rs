@@ -1,4 +1,4 @@
-//! Formatted text with `code`, *emphasis* and [terms].
+//! Formatted text with `code`, *emphasis* and `[terms]`.
 
 use std::fmt;
 

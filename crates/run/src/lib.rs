@@ -4,8 +4,7 @@
 //! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
 //! - A [`Run`] plays a plan. Its [`projections`] keeps what the trace forgets, and [`symptom`] says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
-//! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
-//!   times.
+//! - [`why`] finds the causes of an event, and [`export`] writes a run as a file.
 //! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows one that grows.
 //! - A [`handout`] gives a run to a class.
 //!

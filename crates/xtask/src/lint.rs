@@ -1,4 +1,4 @@
-//! `lint`: checks the format, and runs the lints for both targets and for the scripts.
+//! `lint`: checks the format and the links in doc comments, and runs the lints for both targets and for the scripts.
 
 use crate::part::Parts;
 use crate::run::{cargo, run};
@@ -13,6 +13,7 @@ pub(crate) fn lint() -> bool {
     parts.run("format and lints, JavaScript", format::check_scripts);
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
+    parts.run("links in doc comments", doc_links);
     parts.close()
 }
 
@@ -28,6 +29,17 @@ fn clippy_wasm() -> Outcome<Tally> {
         &["--target", WASM, "--package", "partitura", "--bins"],
         &["-D", "clippy::disallowed_methods"],
     )
+}
+
+fn doc_links() -> Outcome<Tally> {
+    let mut command = cargo(["doc", "--workspace", "--lib", "--no-deps", "--document-private-items"]);
+    // Private items are documented, too, so a link to one works.
+    command.env("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links");
+    run(
+        &mut command,
+        "rustdoc has found something: its messages above say where.",
+    )?;
+    Ok(Tally::one(true))
 }
 
 fn clippy(targets: &[&str], lints: &[&str]) -> Outcome<Tally> {

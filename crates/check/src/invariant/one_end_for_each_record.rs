@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 /// Workers end records in any order, and they outlast their partitions. So does an application whose rebalance does not
 /// wait for its work. Such a consumer ends each record at most as often as it has fetched it.
 ///
-/// Together with [`super::NothingPassedOver`], and with all groups at the end of their topics when the storm is
+/// Together with [`super::nothing_passed_over`], and with all groups at the end of their topics when the storm is
 /// over, every record reaches its end. Holds under all settings; for records that were sent on, while no
 /// committed record is lost.
 #[derive(Debug, Default)]

@@ -16,7 +16,7 @@ pub(crate) struct Outbox {
     pub messages: Vec<(NodeId, Message, u32, EventId)>,
     /// Timers, each with time and cause.
     pub timers: Vec<(Micros, Timer, EventId)>,
-    /// Handovers to another node of the same process, each with its cause.
+    /// Local calls to another node of the same process, each with its cause.
     pub local_calls: Vec<(NodeId, LocalCall, EventId)>,
     /// Messages for the link to the other region, each with the broker that it is for or from.
     pub remote: Vec<(BrokerId, Message)>,

@@ -7,7 +7,7 @@ use crate::sim::Focus;
 pub struct TopicHealth {
     /// Number of partitions.
     pub partitions: u16,
-    /// Partitions that cannot be written to (see [`Outage`](crate::sim::Outage)).
+    /// Partitions that cannot be written to (see `Outage`).
     pub unwritable: u16,
     /// Partitions with a replica that is not in sync.
     pub under_replicated: u16,

@@ -1,7 +1,7 @@
 //! The setup of a run, and its text form: settings, actions, and their validation. The same setup gives the same
 //! trace. Files, links, the page and the command line share one catalogue of [`Setting`]s.
 //!
-//! **Invariant:** no text can make the engine panic. A setup that [`validate`] accepts can be played.
+//! **Invariant:** no text can make the engine panic. A setup that [`validate()`] accepts can be played.
 
 mod action;
 mod address;

@@ -245,9 +245,9 @@ impl Processes {
         self.resident(node).map_or(0, |resident| resident.incarnation)
     }
 
-    /// The outcome of an input that was sent or scheduled in `incarnation` of the node and is due now. If the input `connects`
-    /// and was sent while the node was dead, it reaches the node's next incarnation, or is refused if that has not
-    /// begun. It never reaches a later life, because a death closes all connections.
+    /// The outcome of an input that was sent or scheduled in `incarnation` of the node and is due now. If the input
+    /// `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if that
+    /// has not begun. It never reaches a later one, because a death closes all connections.
     pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
         if self.calm {
             return Reachability::Handled;

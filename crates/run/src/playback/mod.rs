@@ -69,7 +69,7 @@ pub struct Playback {
     seen: Option<Rc<time::Seen>>,
     /// The oldest first.
     branches: Vec<branch::Branch>,
-    /// By [`UndoDirection`]: the versions that it leads to, the next one last.
+    /// By [`UndoDirection`](crate::intent::UndoDirection): the versions that it leads to, the next one last.
     versions: [Vec<undo::Version>; 2],
     /// What `seek` looks for, if it does not know its moment.
     search: Option<search::Search>,

@@ -45,7 +45,7 @@ pub struct Symptom {
     pub nodes: Vec<NodeId>,
     /// Whether it is about the group as a whole.
     pub is_of_group: bool,
-    /// A number of records, as its [kind](TroubleKind) says; 0 for a kind without one.
+    /// A number of records, as its [kind](SymptomKind) says; 0 for a kind without one.
     pub size: u64,
     /// One sentence without a full stop: `393 records wait for broker 1`.
     pub sentence: String,

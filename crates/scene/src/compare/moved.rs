@@ -16,7 +16,7 @@ pub struct Moved {
 }
 
 /// Compares the partitions of each subject in two runs. Only the first
-/// [`COUNTED_SUBJECTS`](partitura_engine::trace::Writes::COUNTED_SUBJECTS) subjects are counted by partition.
+/// `Writes::COUNTED_SUBJECTS` subjects are counted by partition.
 #[must_use]
 pub fn moved(first: Focus, second: Focus) -> Moved {
     let before = &first.writes().partitions;

@@ -1,4 +1,4 @@
-//! The line above the picture: the worst [symptom](partitura_run::trouble) while there is one, and else the last
+//! The line above the picture: the worst [symptom](partitura_run::symptom) while there is one, and else the last
 //! [event](partitura_run::headline) worth a line. In a lesson, the captions of the open step come first.
 
 use partitura_board::Board;

@@ -1,4 +1,4 @@
-//! [Symptoms](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
+//! [Symptoms](partitura_run::symptom) as the views mark them: a few words on the thing that they are about.
 
 use partitura_draw::Ink;
 use partitura_draw::symbols::Badge;

@@ -165,7 +165,7 @@ config! {
         pub has_tasks: bool = false,
         /// Whether `close()` of a member of a classic group sends LeaveGroup (`CloseOptions`).
         pub leaves_on_close: bool = true,
-        /// The client.id of the consumers; below [[group]] you can write client.id. Consumers with the same id share
+        /// The client.id of the consumers; in a group table you can write client.id. Consumers with the same id share
         /// one quota. Empty gives each its own, such as consumer-billing-1.
         #[setting(407, group.client.id, Consumers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),

@@ -6,7 +6,7 @@
 //! after every input.
 //!
 //! **Invariant:** the consumer knows no application. It assigns and revokes partitions only during `poll()`, unless
-//! it has the [quirk](habits) of another library.
+//! it has the [quirk](quirks) of another library.
 
 mod auto_commit;
 mod call_timeout;

@@ -206,7 +206,7 @@ impl Setting {
     }
 
     /// Sets the value for all topics or groups that inherit it, or for the first if it is not inherited.
-    /// [`validate`](super::validate) checks whether the settings are consistent.
+    /// [`validate`](super::validate()) checks whether the settings are consistent.
     ///
     /// # Errors
     ///

@@ -26,7 +26,8 @@ const THROTTLED_US: Micros = 2_000_000;
 /// Older outages of the cluster are forgotten.
 const MAX_OUTAGES: usize = 32;
 
-/// Follows the events of a run for its [`Symptoms`](super::Symptoms). Its size is bounded by the size of the cluster.
+/// Follows the events of a run for its [`Symptoms`](crate::symptom::Symptoms). Its size is bounded by the size of the
+/// cluster.
 #[derive(Debug, Clone, Default)]
 pub struct SymptomWatch {
     /// By the number of the topic, and then by the index of the partition.

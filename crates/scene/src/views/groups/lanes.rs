@@ -45,7 +45,7 @@ pub(crate) struct Piece {
     pub(crate) x: f64,
     /// The piece's width, in pixels.
     pub(crate) w: f64,
-    /// Decides its colour: see [`member_state`](crate::process::history::member_state).
+    /// Decides its colour: see [`member_state`].
     pub(crate) does: MemberDoes,
     /// Duration.
     pub(crate) long_us: Micros,
