@@ -21,7 +21,7 @@ const TOPICS_HEIGHT: f64 = 54.0;
 const ANSWERS_HEIGHT: f64 = 93.0;
 const METRIC_HEIGHT: f64 = 23.0;
 
-/// The moment at which the lesson stands. `Err` if an article cannot show its view.
+/// Renders the lesson's picture at its current moment. `Err` if an article cannot show its view.
 pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let playback = pictures.playback();
     let (run, view) = (playback.run(), playback.step_view());

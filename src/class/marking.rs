@@ -87,7 +87,7 @@ async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct MarkingPageProps {
-    /// The link of a hand-in that has opened the page.
+    /// The link with a student's submission, if the page was opened with one.
     pub link: Option<String>,
 }
 

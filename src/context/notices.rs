@@ -48,7 +48,7 @@ impl RunContext {
             .reduce_mut(|notices: &mut Notices| notices.problems = problems.into());
     }
 
-    /// Copies a text, and says whether that worked.
+    /// Copies a text to the clipboard, and tells the user whether that worked.
     pub fn copy(&self, text: String) {
         let context = self.clone();
         spawn_local(async move {

@@ -5,7 +5,7 @@ use gloo::storage::{SessionStorage, Storage};
 use gloo::utils::window;
 use partitura_lesson::practice::OpenedProof;
 
-/// In the storage of this tab, so that the way back outlasts a reload.
+/// The key in the tab's session storage for the opened proof, so that the user can return from it after a reload.
 const STORAGE_KEY: &str = "partitura.proof";
 
 #[derive(Default)]

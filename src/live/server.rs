@@ -11,7 +11,7 @@ pub(super) struct Piece {
     /// Tells one run of the server from the next.
     pub(super) run: String,
     pub(super) bytes: Vec<u8>,
-    /// Only if the bytes reach the journal's end.
+    /// The virtual time up to which the journal is complete. `None` unless `bytes` reach the journal's end.
     pub(super) complete_until_us: Option<Micros>,
     /// Why the server records no more.
     pub(super) ended: Option<String>,

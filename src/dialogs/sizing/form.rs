@@ -52,7 +52,7 @@ impl Reducible for TypedInputs {
 #[derive(PartialEq, Properties)]
 pub(super) struct SizingFormProps {
     pub typed: UseReducerHandle<TypedInputs>,
-    /// About the values that the run has filled in.
+    /// A note on the inputs that were prefilled from the open run.
     pub remarks: AttrValue,
 }
 

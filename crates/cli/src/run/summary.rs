@@ -73,7 +73,7 @@ pub(super) struct Partition {
     pub(super) leader: Option<u32>,
     pub(super) records: u64,
     pub(super) share_permille: u64,
-    /// Whether a running leader has told the two offsets. If not, they are 0 in JSON.
+    /// Whether a running leader has reported `log_end` and `high_watermark`. If not, both are 0 in JSON.
     #[serde(skip)]
     pub(super) has_offsets: bool,
     pub(super) log_end: u64,

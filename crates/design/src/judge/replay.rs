@@ -20,7 +20,7 @@ const MIN_SKIP_US: Micros = 3_000_000;
 pub struct Replay {
     /// The title of its fault scenario.
     pub title: String,
-    /// The title of the demand that it tests. `None` for a follow-up.
+    /// The title of the challenge's requirement that the replay tests. `None` for an interviewer's follow-up question.
     pub demand: Option<String>,
     /// Where to begin to watch.
     pub from_us: Micros,

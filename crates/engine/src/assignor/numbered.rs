@@ -13,7 +13,7 @@ pub(super) type Owners = Vec<Option<usize>>;
 pub(super) struct Numbered {
     /// Number of each topic's first partition, and at the end the total.
     first: Vec<usize>,
-    /// By member id.
+    /// The members, sorted by member id.
     pub(super) members: Vec<Claimant>,
     /// Whether all members have the same subscription.
     pub(super) alike: bool,

@@ -111,7 +111,7 @@ fn length(bytes: &[u8]) -> u32 {
     u32::try_from(bytes.len()).unwrap_or(u32::MAX)
 }
 
-/// What a [`Batch`] keeps of a real one. Its list is in the order before compaction.
+/// The data that a [`Batch`] keeps of a real client's batch. The records are listed in their order before compaction.
 #[derive(Debug)]
 pub struct Payload {
     /// The batch's bytes.

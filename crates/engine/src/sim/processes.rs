@@ -72,7 +72,7 @@ pub(crate) struct Process {
 pub(super) struct Resident {
     pub(super) node: NodeId,
     pub(super) incarnation: Incarnation,
-    /// The event that ended its last incarnation.
+    /// The event that ended the node's last incarnation.
     pub(super) died: EventId,
 }
 
@@ -85,7 +85,7 @@ pub(super) struct WaitingInput {
     pub(super) cause: EventId,
 }
 
-/// The outcome of an input.
+/// Whether a message or a timer reaches its node, given the state of the node's process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reachability {
     /// The node handles it now.

@@ -130,7 +130,7 @@ apis! {
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
     ApiVersions => (crate::base::Offset, FeatureLevels);
-    /// Metadata that allows the broker to create these topics.
+    /// A Metadata request that lets the broker create these topics if they are missing (`allowAutoTopicCreation`).
     TopicMetadata(Arc<[Arc<str>]>) => Arc<MetadataImage>;
     OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochAnswer>;
     /// Deletes the records of one partition before an offset, or before its high watermark.

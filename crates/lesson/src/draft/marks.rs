@@ -63,7 +63,8 @@ impl Draft {
         self.set_text(&mark.key("label"), label);
     }
 
-    /// The marks of a step as the page draws them, but at all times. None if one of them is a mistake.
+    /// The highlights of a step as the page draws them, regardless of when each is shown. Empty if one of them is
+    /// invalid.
     #[must_use]
     pub fn step_pointers(&self, step: usize) -> Vec<Pointer> {
         let marks = self.marks(step);

@@ -106,7 +106,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Writes the counts in the caches of all stores.
+    /// Flushes the cache of each state store, so that its cached counts are written out.
     pub(super) fn flush_caches(&mut self, ctx: &mut AppCtx) {
         let counts: usize = self.state.stores.iter().map(super::Store::cached).sum();
         if counts > 0 {

@@ -27,7 +27,8 @@ pub(super) struct Workers {
 
 #[derive(Debug, Clone)]
 struct Task {
-    /// One record. A finished task also stands for the finished ones right before it, which begin at `follows`.
+    /// The task's record, as a range of length one. A finished task also stands for the finished ones right before it,
+    /// which begin at `follows`.
     run: RecordRange,
     /// What the record must not overtake.
     lane: Lane,

@@ -19,7 +19,8 @@ use std::sync::Arc;
 pub(super) struct Relay {
     /// Records that are not in a batch yet.
     waiting: Vec<RelayedRecord>,
-    /// Records in a batch: index of the partition, ordinal there, and ticket.
+    /// The records that are in a batch: the index of the partition, the record's ordinal in that partition, and the
+    /// number that identifies its `send()`.
     batched: Vec<(u32, u32, u32)>,
     /// Number of topics for results. They are the first of the further topics.
     outputs: usize,

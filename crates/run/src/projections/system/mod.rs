@@ -82,7 +82,8 @@ impl RegionTraffic {
         *topic.get(usize::from(partition.index))?
     }
 
-    /// The records that have reached the database, Connect, or the consumers of another broker.
+    /// The records that have reached a system outside Kafka: the database, Connect, or the consumers of a product such
+    /// as RabbitMQ.
     pub fn of_system(&self, system: System) -> Option<&Passage> {
         self.systems
             .iter()

@@ -58,7 +58,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
         factor
     }
 
-    /// Whether eight records are overdue.
+    /// Whether the traffic has paused for so long that eight records should have come at its earlier rate.
     fn is_silent(&self, now: Micros) -> bool {
         let pause = now.saturating_sub(self.last_us);
         pause > Self::PAUSE_US && pause as f32 * self.records > 8.0 * self.span_us(self.last_us) as f32

@@ -14,7 +14,7 @@ const MIN_PARTITIONS: u16 = 3;
 /// Left edge and width.
 type Column = (f64, f64);
 
-/// Where the parts are.
+/// The positions of the topics and the tasks in the view *Join*.
 pub(super) struct Layout {
     /// All but the headings.
     pub(super) body: Rect,

@@ -14,7 +14,7 @@ pub(super) struct Places<'a> {
     /// Each once, by an ACL that names it.
     pub(super) resources: Vec<(&'a Acl, Rect)>,
     pub(super) walls: Vec<(Gate, Rect)>,
-    /// The size of the symbol on top of a wall.
+    /// The size of the symbol on top of each wall. A wall stands for one security check of the broker.
     pub(super) symbol: f64,
     /// The edge of a record.
     pub(super) tile: f64,

@@ -53,7 +53,7 @@ fn star(centre: Point, radius: f64) -> PathData {
 }
 
 impl Barrier {
-    /// Across the track, and that high.
+    /// Draws the barrier across the track, centred on `centre` and `height` pixels high.
     pub(super) fn shapes(self, centre: Point, height: f64) -> Vec<Shape> {
         let (width, half) = (height * 0.2, height / 2.0);
         let arms = |ink: Ink, from: f64, bent: f64| {

@@ -97,7 +97,7 @@ fn arrow_ends(column: &Column) -> Option<(Point, Point)> {
     ))
 }
 
-/// Keeps the captions off the arrow of the translation.
+/// Keeps the captions off the arrow that shows MirrorMaker's offset translation.
 pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
     if let Some((from, to)) = arrow_ends(column) {
         captions.avoid_line(from, to);
