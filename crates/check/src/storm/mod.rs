@@ -1,4 +1,5 @@
-//! Storms: random clusters, settings and faults, followed by a calm in which the cluster must recover.
+//! Storms, the deterministic simulation testing of the engine. Each has a random cluster, settings and faults, under
+//! safety invariants. A calm follows, in which the cluster must recover: that is the liveness check.
 
 mod aim;
 mod applications;

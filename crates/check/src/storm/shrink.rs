@@ -1,4 +1,4 @@
-//! Makes a failing storm smaller, so that a person can see the cause.
+//! Shrinking: makes a failing storm smaller, so that a person can see the cause.
 
 use super::{Storm, play};
 use partitura_engine::apps::application::ApplicationConfig;

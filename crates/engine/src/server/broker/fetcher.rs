@@ -1,4 +1,4 @@
-//! A broker as follower: it fetches from the leaders of its partitions.
+//! A broker as follower: it fetches from the leaders of its partitions, with log truncation where its log diverges.
 
 use super::Broker;
 use super::disk::Work;

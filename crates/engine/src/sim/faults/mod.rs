@@ -1,4 +1,4 @@
-//! Process faults: crash, stop, pause and restart, and the closed connections that the peers notice.
+//! Fault injection for processes: crash, stop, pause and restart, and the closed connections that the peers notice.
 //!
 //! A restarted consumer is a new process with the same number, the same group and the same `group.instance.id`; its
 //! memory is empty. Only its random stream continues, so that a restart does not repeat earlier draws.

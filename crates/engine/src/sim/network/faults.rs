@@ -1,4 +1,4 @@
-//! Cuts and impairments: which links they affect, and how they end.
+//! Fault injection for the network: cuts (network partitions) and impairments, the links they affect, and their end.
 
 use super::Network;
 use crate::base::{Micros, NodeId, NodeSet};
