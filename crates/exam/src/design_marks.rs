@@ -25,7 +25,7 @@ impl DesignMarks {
     /// Plays the design.
     ///
     /// # Errors
-    /// Those of [`plan_of`], or why a fault scenario cannot be played.
+    /// Fails if [`plan_of`] fails, or if a fault scenario cannot be played.
     pub fn new(challenge: &str, file: &str) -> Result<Self, String> {
         let plan = plan_of(challenge, file)?;
         let examination = Examination::new(Design::new(&plan)?).decide()?;

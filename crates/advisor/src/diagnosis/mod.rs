@@ -21,7 +21,7 @@ const NOTABLE_LAG: u64 = 1_000;
 /// One thing that the offsets or the leaders show.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Diagnosis {
-    /// The diagnosis's kind.
+    /// The kind of the diagnosis.
     pub cause: Cause,
     /// How bad it is.
     pub health: Health,

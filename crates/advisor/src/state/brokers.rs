@@ -72,18 +72,22 @@ impl BrokerStates {
     }
 
     pub(super) fn from_cluster(cluster: &Cluster) -> Self {
-        let (known, evidences) = (&cluster.brokers, evidences(cluster));
+        let (known, evidence_by_broker) = (&cluster.brokers, evidence_by_broker(cluster));
         let is_whole = known.count.is_some_and(|count| count as usize == known.named.len());
         let has_other_declared =
-            known.is_declared && is_whole && evidences.keys().any(|id| !known.named.contains_key(id));
+            known.is_declared && is_whole && evidence_by_broker.keys().any(|id| !known.named.contains_key(id));
         let count = known.count.filter(|_| !has_other_declared);
         // One `server.properties` names a broker, but no cluster.
-        let are_named_here = count.is_some() || !(evidences.is_empty() || has_other_declared);
+        let are_named_here = count.is_some() || !(evidence_by_broker.is_empty() || has_other_declared);
         let named = known
             .named
             .iter()
             .filter(|(_, broker)| are_named_here || broker.is_up.is_some());
-        let mut ids: Vec<NodeNumber> = evidences.keys().chain(named.map(|(id, _)| id)).copied().collect();
+        let mut ids: Vec<NodeNumber> = evidence_by_broker
+            .keys()
+            .chain(named.map(|(id, _)| id))
+            .copied()
+            .collect();
         sort(&mut ids);
         ids.dedup();
 
@@ -103,7 +107,7 @@ impl BrokerStates {
         ids.extend((first_free..=NodeNumber::MAX).take((wanted as usize).saturating_sub(ids.len())));
 
         let is_up = |id: &NodeNumber| known.named.get(id).and_then(|broker| broker.is_up);
-        let is_down = |id: &&NodeNumber| match evidences.get(id) {
+        let is_down = |id: &&NodeNumber| match evidence_by_broker.get(id) {
             Some(Evidence::Runs) => false,
             _ if is_up(id).is_some() => is_up(id) == Some(false),
             evidence => evidence == Some(&Evidence::OutOfSync),
@@ -118,7 +122,7 @@ impl BrokerStates {
             knows_ids,
             down: ids.iter().filter(is_down).copied().collect(),
             knows_down: ids.iter().any(|id| is_up(id).is_some())
-                || (evidences.values().any(|evidence| *evidence == Evidence::Runs)
+                || (evidence_by_broker.values().any(|evidence| *evidence == Evidence::Runs)
                     && cluster.topics.values().any(shows_isr)),
             is_down_inferred: ids.iter().filter(is_down).any(|id| is_up(id).is_none()),
             disputed: ids
@@ -157,8 +161,8 @@ impl BrokerStates {
     }
 }
 
-fn evidences(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
-    let mut evidences = BTreeMap::new();
+fn evidence_by_broker(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
+    let mut evidence_by_broker = BTreeMap::new();
     for partition in cluster.topics.values().flat_map(|topic| &topic.partitions) {
         for replica in &partition.replicas {
             let evidence = match (partition.leader, &partition.isr) {
@@ -170,11 +174,11 @@ fn evidences(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
                 (_, Some(_)) => Evidence::OutOfSync,
                 (_, None) => Evidence::Copy,
             };
-            let known = evidences.entry(*replica).or_insert(evidence);
+            let known = evidence_by_broker.entry(*replica).or_insert(evidence);
             *known = evidence.max(*known);
         }
     }
-    evidences
+    evidence_by_broker
 }
 
 fn quorum(cluster: &Cluster, brokers: &[NodeNumber]) -> Option<Quorum> {

@@ -8,7 +8,7 @@ use serde::Serialize;
 /// A process that one kind of error has ended.
 #[derive(Debug, Serialize)]
 pub(super) struct EndedProcess {
-    /// The process's name in actions: `b1`, `c2`, `connect`.
+    /// The name of the process in actions: `b1`, `c2`, `connect`.
     pub(super) process: String,
     /// Only in a run with two regions.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -25,7 +25,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// How often each fault scenario with a fault is played anew for one design.
+/// How often each fault scenario with a fault is played again for one design.
 const ROUNDS: usize = 3;
 
 fn main() -> Result<ExitCode, Box<dyn Error>> {

@@ -342,7 +342,7 @@ pub struct MemberView {
     pub consumer: u8,
     /// The `client.id` of a real client; `None` for a simulated consumer.
     pub client_id: Option<Arc<str>>,
-    /// The member's member id.
+    /// The member id.
     pub id: MemberId,
     /// `group.instance.id` of a static member.
     pub instance_id: Option<InstanceId>,

@@ -42,6 +42,6 @@ pub struct MemberDescription {
     pub subscription: Option<Subscription>,
     /// The member's partitions.
     pub assignment: Assignment,
-    /// The member's member epoch and its target assignment, unless its group is classic.
+    /// The member epoch and the target assignment, unless the group is classic.
     pub target: Option<(i32, Arc<[PartitionId]>)>,
 }

@@ -47,7 +47,7 @@ pub enum ProcessStatus {
     Crashed,
     /// The process was killed, and its log directories are lost.
     DiskLost,
-    /// The process's machine has no power.
+    /// The machine of the process has no power.
     PoweredOff,
     /// A broker that was taken out of the cluster.
     Removed,

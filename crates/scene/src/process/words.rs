@@ -48,7 +48,7 @@ impl ProcessStatus {
         }
     }
 
-    /// The status's [words](Self::words); `None` if there is nothing to report.
+    /// The status in [words](Self::words); `None` if there is nothing to report.
     pub fn notice(self) -> Option<String> {
         (self != Self::Running).then(|| self.words())
     }

@@ -17,7 +17,7 @@ pub struct RealMember<'w> {
     pub group: usize,
     /// The member's group at the coordinator.
     pub at_coordinator: &'w Group,
-    /// The member's member id.
+    /// The member id.
     pub id: &'w MemberId,
     /// The member's client. Members with one `client.id` have the same.
     pub client: NodeId,

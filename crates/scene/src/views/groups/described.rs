@@ -112,7 +112,7 @@ fn assignment(partitions: &[u16], topic: &str) -> String {
     format!("{topic}:{}", partitions.join(","))
 }
 
-/// The member's member id, its host, and its `client.id`.
+/// The member id, its host, and its `client.id`.
 fn who(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
     let Some(member) = member else {
         return [MISSING; 3].map(str::to_owned);

@@ -67,7 +67,7 @@ impl Axis {
         format!("{symbol}{}", text.strip_prefix('0').unwrap_or(&text))
     }
 
-    /// The axis's lines reach down to `floor`.
+    /// Draws the axis. Its lines reach down to `floor`.
     pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel, floor: f64) {
         let font = sheet.font;
         let radius = (self.bottom - font - 10.0) / 2.0;

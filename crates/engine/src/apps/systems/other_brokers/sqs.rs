@@ -18,7 +18,7 @@ const FIFO_RATE: u32 = 300;
 #[derive(Debug, Clone)]
 struct SqsMessage<T> {
     body: T,
-    /// The message's message group; `None` in a standard queue.
+    /// The message group; `None` in a standard queue.
     group: Option<Arc<str>>,
     arrival: u64,
     receives: u32,
