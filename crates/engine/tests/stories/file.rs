@@ -79,7 +79,7 @@ impl Kind {
 }
 
 /// A story as recorded.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Recorded {
     pub(crate) id: String,
     pub(crate) kind: Kind,

@@ -74,6 +74,7 @@ fn main() -> ExitCode {
     }
     stories.retain(|story| wanted.is_none_or(|wanted| story.id.contains(wanted.as_str())));
     let results = play_all(&stories);
+    assert_unknown_fields_are_named(&stories, &results);
     if report(&stories, &results) {
         ExitCode::SUCCESS
     } else {
@@ -102,6 +103,26 @@ fn play_kind(story: &Recorded) -> Played {
         Kind::RabbitMq => other_brokers::play::<RabbitMqQueue<_>>(&story.content),
         Kind::Pulsar => other_brokers::play::<PulsarTopic<_>>(&story.content),
         Kind::Security => security::play(&story.content),
+    }
+}
+
+/// Adds a field to one passing story of each kind, and then to its last step. The player must name that field.
+fn assert_unknown_fields_are_named(stories: &[Recorded], results: &[Played]) {
+    let mut kinds = BTreeSet::new();
+    for (story, played) in stories.iter().zip(results) {
+        if *played != Played::Equal || !kinds.insert(story.kind) {
+            continue;
+        }
+        let last_step = program::items(&story.content["steps"]).count().saturating_sub(1);
+        for pointer in [String::new(), format!("/steps/{last_step}")] {
+            let mut changed = story.clone();
+            let Some(object) = changed.content.pointer_mut(&pointer) else {
+                continue;
+            };
+            object["unknown_field"] = true.into();
+            let is_named = matches!(play(&changed), Played::Needs(what) if what.contains("unknown_field"));
+            assert!(is_named, "{} passes over a field at \"{pointer}\"", story.id);
+        }
     }
 }
 
