@@ -309,3 +309,33 @@ fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
         assert_eq!(balance.waiting, 0);
     }
 }
+
+#[test]
+fn aborted_records_are_counted_in_the_balance_and_as_a_measure() {
+    let mut world = world(&[
+        ("transactional.id", "writer"),
+        ("transaction.abort.percent", "50"),
+        ("share.isolation.level", "read_committed"),
+    ]);
+    world.run_until(10 * SECOND);
+    finish(&mut world);
+    let balance = world.first().share_balance(0);
+    assert!(balance.aborted > 0 && balance.processed > 0, "{balance:?}");
+    assert_eq!(balance.processed + balance.aborted, observe(&world, "stored"));
+    assert_eq!(observe(&world, "aborted_records"), balance.aborted);
+}
+
+#[test]
+fn records_that_retention_removes_are_counted() {
+    let mut world = world(&[
+        ("retention.ms", "2000"),
+        ("segment.ms", "1000"),
+        ("log.retention.check.interval.ms", "1000"),
+    ]);
+    world.run_until(40 * SECOND);
+    finish(&mut world);
+    let removed = observe(&world, "removed");
+    assert!(removed > 0);
+    assert_eq!(removed + observe(&world, "stored"), observe(&world, "acknowledged"));
+    assert_eq!(world.first().share_balance(0).removed, removed);
+}
