@@ -141,6 +141,7 @@ impl BatchBuilder {
         now: Micros,
         dictionary: &Dictionary,
     ) -> bool {
+        debug_assert!(now >= self.max_timestamp_us, "records are added in the order of time");
         if self.records.is_empty() {
             self.open_for(record.key, record.value_bytes, header_bytes, dictionary);
         } else if !has_capacity_for(self.write_limit, self.size_bytes, self.count(), size) {

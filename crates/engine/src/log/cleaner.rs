@@ -53,6 +53,10 @@ impl Log {
         let lags = oldest.zip(config.max_compaction_lag.0);
         let is_late = lags.is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
         let is_dirty = dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
+        debug_assert!(
+            dirty_from == until || self.segments[until].base <= self.last_stable(high_watermark),
+            "the cleaner stops at the last stable offset"
+        );
         Cleanable {
             first_dirty,
             first_uncleanable: self.segments[until].base,
@@ -103,12 +107,20 @@ impl Log {
         let still_needed = pass.transactions.still_needed;
         let keep = |aborted: &AbortedTransaction| aborted.marker_offset >= end || still_needed.contains(aborted);
         self.producers.retain_aborted(&keep);
+        debug_assert!(
+            kept.is_sorted_by(|earlier, later| earlier.end_offset() <= later.base_offset),
+            "compaction keeps the order of batches"
+        );
         self.entries.replace_before(end, kept);
         self.remove_segments(count, now);
         segments.append(&mut self.segments);
         self.segments = segments;
         self.cleaned_to = end;
         self.gaps_before = self.gaps_before.max(end);
+        debug_assert!(
+            self.segments.is_sorted_by(|earlier, later| earlier.base < later.base),
+            "segments do not overlap"
+        );
     }
 
     /// The last offset of each key in the dirty part, without aborted records (`Cleaner.buildOffsetMap`).

@@ -50,6 +50,11 @@ impl LeaderEpochs {
             .is_some()
         {}
         self.starts.push((epoch, start));
+        debug_assert!(
+            self.starts
+                .is_sorted_by(|earlier, later| earlier.0 < later.0 && earlier.1 < later.1),
+            "leader epochs and their start offsets both grow"
+        );
     }
 
     /// Removes epochs that start at the new end of the log or later (`truncateFromEnd`).

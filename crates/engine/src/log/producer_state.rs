@@ -290,6 +290,11 @@ impl ProducerStates {
         let Some(first_offset) = state.open_from.take() else {
             return;
         };
+        debug_assert!(first_offset < offset, "a marker follows the records of its transaction");
+        debug_assert!(
+            self.aborted.last().is_none_or(|last| last.marker_offset < offset),
+            "aborted transactions are in the order of their markers"
+        );
         if let Some(index) = self.unstable.iter().rposition(|(first, _)| *first == first_offset) {
             self.unstable[index].1 = Some(offset);
         }

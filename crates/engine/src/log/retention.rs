@@ -77,6 +77,7 @@ impl Log {
             self.roll();
         }
         let base = self.segments[count].base;
+        debug_assert!(base <= high_watermark, "retention deletes only committed records");
         let entries: Vec<LogEntry> = self.entries_between(0, base).cloned().collect();
         for entry in &entries {
             self.snapshot.note(&entry.batch, entry.base_offset);

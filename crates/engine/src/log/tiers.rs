@@ -89,6 +89,10 @@ impl Log {
 
     /// Removes the oldest closed segments from the disk. The log start offset stays.
     pub fn free_segments(&mut self, count: usize, now: Micros) {
+        debug_assert!(
+            count < self.segments.len(),
+            "the active segment stays on the local disk"
+        );
         self.deleted.retain(|deleted| deleted.until_us > now);
         self.remove_segments(count, now);
     }

@@ -258,6 +258,7 @@ impl NetworkClient {
 
     fn closed(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         let connection = self.connections.or_default((to, channel));
+        debug_assert!(connection.state != ConnectionState::Closed, "a connection closes once");
         connection.state = ConnectionState::Closed;
         connection.not_before = ctx.now() + self.config.reconnect.after(connection.failures, ctx.random());
         connection.failures = connection.failures.saturating_add(1);

@@ -165,6 +165,10 @@ impl Fetcher {
                 let (from, to) = (from as u32, from as u32 + records.min(left));
                 left -= to - from;
                 if from < to {
+                    debug_assert!(
+                        entry.offset_at(from as usize) >= owned.position,
+                        "a poll returns no record before the position"
+                    );
                     let follows = owned.skipped_from.unwrap_or(owned.position);
                     owned.skip_to(entry.offset_at(from as usize), events, ctx);
                     (owned.position, owned.skipped_from) = (entry.offset_at(to as usize - 1) + 1, None);
@@ -362,6 +366,10 @@ impl Consumer {
 
     fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
+        debug_assert!(
+            owned.place == PositionState::Known && owned.fetched == owned.position,
+            "a partition has one buffered fetch at most, and needs a position"
+        );
         (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
         owned.knows_end = true;
         if let ServedBy::PreferredReplica(follower) = fetched.served_by

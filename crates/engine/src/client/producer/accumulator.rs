@@ -308,6 +308,10 @@ impl Accumulator {
 
     /// Releases the memory of a batch that is finished.
     pub(super) fn release(&mut self, batch: &QueuedBatch) {
+        debug_assert!(
+            self.buffered_bytes >= u64::from(batch.held_bytes),
+            "the memory of a batch is released once"
+        );
         self.buffered_bytes = self.buffered_bytes.saturating_sub(u64::from(batch.held_bytes));
         self.released = true;
     }

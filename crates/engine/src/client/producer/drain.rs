@@ -44,6 +44,7 @@ impl Producer {
             let Some(batch) = self.accumulator.pop(partition) else {
                 continue;
             };
+            debug_assert!(!batch.expired, "an expired batch is not sent");
             if self.config.is_idempotent() {
                 self.idempotence.number(partition, batch.ordinal, batch.records());
             }

@@ -149,6 +149,7 @@ impl Idempotence {
     /// Returns the batch's sequence number, and assigns the next one if it has none. `None` while the producer has no
     /// id.
     pub(super) fn number(&mut self, partition: u32, ordinal: u32, records: u32) -> Option<BatchSequence> {
+        debug_assert!(records > 0, "an empty batch has no sequence numbers");
         let identity = self.identity?;
         let numbers = self.numbers(partition);
         let base = match numbers.place_of(ordinal) {

@@ -30,6 +30,7 @@ impl Producer {
         base_offset: Offset,
         ctx: &mut Ctx,
     ) {
+        debug_assert!(batch.attempts > 0, "a response is for a batch that was sent");
         // For DuplicateSequenceNumber the batch is stored, but the broker no longer knows its offset.
         let written = matches!(error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
         if written {
@@ -106,6 +107,11 @@ impl Producer {
         self.accumulator.release(&batch);
         let (records, ordinal) = (batch.records(), batch.ordinal);
         let parts = batch.split(ctx.me(), self.config.batch_size, ctx.dictionary());
+        debug_assert_eq!(
+            parts.iter().map(QueuedBatch::records).sum::<u32>(),
+            records,
+            "a split keeps all records"
+        );
         let batches = u32::try_from(parts.len()).unwrap_or(u32::MAX);
         let cause = match self.metadata.partition_id(partition) {
             Some(id) => ctx.record(Fact::BatchSplit {
@@ -136,6 +142,7 @@ impl Producer {
 
     /// Puts the batch back into its queue, where it waits for its backoff.
     fn retry(&mut self, partition: u32, mut batch: QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        debug_assert!(!batch.expired, "an expired batch is not retried");
         let (records, attempt) = (batch.records(), batch.attempts + 1);
         let cause = match self.metadata.partition_id(partition) {
             Some(id) => ctx.record(Fact::BatchRetried {

@@ -171,7 +171,9 @@ impl Log {
 
     /// Where an epoch ends in this log ([`LeaderEpochs::end_offset_for`]).
     pub fn end_offset_for(&self, epoch: LeaderEpoch) -> Option<EpochEnd> {
-        self.epochs.end_offset_for(epoch, self.end)
+        let found = self.epochs.end_offset_for(epoch, self.end)?;
+        debug_assert!(found.end_offset <= self.end, "an epoch ends within the log");
+        Some(found)
     }
 
     /// The offset from which this log differs from its leader's. Asks the same questions as
@@ -262,6 +264,7 @@ impl Log {
 
     #[cold]
     fn roll_at(&mut self, base: Offset) {
+        debug_assert!(base >= self.end, "a new segment begins after the last record");
         if let Some(active) = self.segments.last_mut().filter(|active| active.base < base) {
             active.index_time();
             self.segments.push(Segment::at(base));
@@ -348,6 +351,14 @@ impl Log {
         self.snapshot_offsets.retain(|earlier| *earlier <= offset);
         self.rebuild_producers();
         self.snapshot_offsets.push(offset);
+        debug_assert!(
+            self.entries.from(offset).next().is_none(),
+            "no batch reaches past the log end"
+        );
+        debug_assert!(
+            self.epochs.starts().last().is_none_or(|(_, start)| *start < offset),
+            "no leader epoch starts at or after the new log end"
+        );
         Some(removed)
     }
 
@@ -377,11 +388,13 @@ impl Log {
 
     /// Lets the log end at an offset after its last batch. All of it counts as flushed.
     pub(super) fn continue_at(&mut self, end: Offset) {
+        debug_assert!(end >= self.end, "the log end moves forward");
         self.end = end;
         self.page_cache.flush(end);
     }
 
     fn push(&mut self, entry: LogEntry) {
+        debug_assert!(entry.base_offset >= self.end, "offsets only grow");
         self.epochs.assign(entry.leader_epoch, entry.base_offset);
         self.end = entry.end_offset();
         self.producers.note(&entry.batch, entry.base_offset);
@@ -409,6 +422,10 @@ impl Log {
             bytes += size;
             taken.push(entry.clone());
         }
+        debug_assert!(
+            at_least_one || bytes <= u64::from(max_bytes),
+            "a read respects its limit"
+        );
         taken
     }
 

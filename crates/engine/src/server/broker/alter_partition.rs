@@ -63,6 +63,7 @@ impl Broker {
 
     /// Sends the proposal. Withdraws it while an earlier one for the same partition is unanswered.
     pub(super) fn propose_isr(&mut self, partition: PartitionId, proposal: IsrProposal, ctx: &mut Ctx) {
+        debug_assert!(proposal.from != proposal.to(), "a proposal changes the ISR");
         if self.proposals.waiting.contains_key(&partition) {
             if let Some(replica) = self.replicas.get_mut(partition) {
                 replica.withdraw(&proposal);

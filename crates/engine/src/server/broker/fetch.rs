@@ -102,6 +102,10 @@ impl Broker {
                             }
                             let limit = u32::try_from(left).unwrap_or(u32::MAX).min(wanted.max_bytes);
                             let up_to = visible(replica, up_to, request.isolation, bug);
+                            debug_assert!(
+                                bug.is_some() || follower.is_some() || up_to <= replica.high_watermark,
+                                "consumers read only committed records"
+                            );
                             // Only the first partition with data may exceed the limits (KIP-74).
                             fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, read.bytes == 0);
                             if let (IsolationLevel::ReadCommitted, Some(last)) =

@@ -176,6 +176,7 @@ impl Broker {
 
     /// Sends the next fetch to a leader, unless one is in flight.
     fn ask(&mut self, leader: BrokerId, ctx: &mut Ctx) {
+        debug_assert!(leader != self.id, "a broker does not fetch from itself");
         let free = self.fetchers.get(&leader).filter(|fetcher| fetcher.in_flight.is_none());
         let Some(is_incremental) = free.map(|fetcher| fetcher.is_incremental) else {
             return;
@@ -300,6 +301,10 @@ impl Broker {
     /// leader, its epoch or its log end has changed since.
     fn index_as_asked(&self, leader: BrokerId, partition: PartitionId) -> Option<usize> {
         let asked = &self.fetchers.get(&leader)?.asked;
+        debug_assert!(
+            asked.is_sorted_by_key(|asked| asked.partition),
+            "the partitions of a fetch are sorted"
+        );
         let index = asked.binary_search_by_key(&partition, |asked| asked.partition).ok()?;
         let replica = self.replicas.get(partition)?;
         let is_same = replica.leader() == Some(leader)
@@ -404,6 +409,10 @@ impl Broker {
     fn restart_log(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
         if let Some(replica) = self.replicas.get_mut(partition) {
             let from = replica.log.end();
+            debug_assert!(
+                !replica.is_leader() && to > from,
+                "only a follower that has fallen behind restarts its log"
+            );
             replica.log.restart_at(to, ctx.now());
             replica.high_watermark = to;
             ctx.record(Fact::LogRestarted { partition, from, to });
@@ -440,6 +449,11 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
+        debug_assert!(!replica.is_leader(), "a leader does not fetch");
+        debug_assert!(
+            ctx.bug.is_some() || entries.iter().all(|entry| entry.leader_epoch <= replica.leader_epoch),
+            "a leader has no record of a later epoch than its own"
+        );
         let base_offset = replica.log.end();
         let records = replica.write((self.id, &self.config), ctx.now(), |log| {
             log.append_as_follower(entries)

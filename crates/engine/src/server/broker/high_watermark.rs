@@ -33,6 +33,7 @@ impl Replica {
             return None;
         }
         let reached = self.reached(around)?;
+        debug_assert!(reached <= self.log.end(), "the high watermark stays within the log");
         (reached > self.high_watermark).then(|| {
             self.high_watermark = reached;
             self.log.producers_mut().on_high_watermark(reached);
@@ -84,6 +85,7 @@ impl Replica {
     /// (`ReplicaFetcherThread.processPartitionData`, `UnifiedLog.maybeUpdateHighWatermark`). Returns the new high
     /// watermark if it has changed.
     pub fn follow_high_watermark(&mut self, leader: Offset) -> Option<Offset> {
+        debug_assert!(!self.is_leader(), "a leader computes its own high watermark");
         let to = leader.clamp(self.log.start(), self.log.end());
         self.log.producers_mut().on_high_watermark(to);
         (to != self.high_watermark).then(|| {

@@ -123,6 +123,10 @@ impl Follower {
     /// Records a fetch from `offset`. The follower is caught up now if it has the whole log. If it has all that existed
     /// at its previous fetch, it was caught up at that time (`Replica.updateFetchState`).
     fn fetched(&mut self, offset: Offset, leader_end: Offset, now: Micros, epoch: BrokerEpoch) {
+        debug_assert!(
+            offset <= leader_end,
+            "a follower that is ahead of the leader has to truncate first"
+        );
         if offset >= leader_end {
             self.last_caught_up_us = self.last_caught_up_us.max(Some(now));
         } else if self.leader_end_at_fetch.is_none_or(|end| offset >= end) {
@@ -306,6 +310,11 @@ impl Replica {
     }
 
     fn propose(&mut self, mut members: Vec<BrokerId>, around: &ReplicaContext) -> IsrProposal {
+        debug_assert!(
+            self.leading().is_some_and(|leading| leading.pending.is_none()),
+            "only a leader proposes an ISR, and only one at a time"
+        );
+        debug_assert!(members.contains(&around.me), "the leader is in its own ISR");
         // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
         sort(&mut members);
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
@@ -341,6 +350,10 @@ impl Replica {
                 ProposalOutcome::Unchanged
             }
             ErrorCode::None => {
+                debug_assert!(
+                    answer.partition_epoch >= proposal.partition_epoch,
+                    "the partition epoch never falls"
+                );
                 leading.commit(answer.isr.as_slice().into());
                 self.partition_epoch = answer.partition_epoch;
                 ProposalOutcome::Committed

@@ -131,6 +131,11 @@ impl Broker {
         let expiration_us = self.config.producer_id_expiration_us;
         self.check_min_isr(partition, acks)?;
         let replica = self.replicas.or_default(partition);
+        debug_assert!(replica.is_leader(), "only a leader appends new records");
+        debug_assert!(
+            ctx.bug.is_some() || replica.log.latest_epoch() <= Some(replica.leader_epoch),
+            "leader epochs in a log never fall"
+        );
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
             // A repeat stores nothing, but the high watermark is computed again as after any append. It may have waited
             // for a follower outside the ISR that no longer counts as caught up.
@@ -245,6 +250,10 @@ impl Broker {
     }
 
     fn complete(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
+        debug_assert!(
+            parked.waits.is_empty(),
+            "a write is answered when each of its partitions has a result"
+        );
         match parked.completion {
             Completion::Produce(to, response, bytes) => self.answer_produce(to, response, bytes, ctx),
             Completion::Markers(to, marker, results) => self.answer_markers(to, marker, results, ctx),

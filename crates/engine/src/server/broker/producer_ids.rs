@@ -89,6 +89,7 @@ impl Broker {
         let ids = &mut self.producer_ids;
         ids.asked = false;
         if response.error == ErrorCode::None && response.len > 0 {
+            debug_assert!(response.start >= ids.current.end, "no producer id is allocated twice");
             ids.next = Some(response.start..response.start.saturating_add(u64::from(response.len)));
         } else {
             ids.not_before = ctx.now() + RETRY_AFTER_US;

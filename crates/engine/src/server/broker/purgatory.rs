@@ -82,6 +82,7 @@ impl Purgatory {
     }
 
     pub(super) fn park_produce(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
+        debug_assert!(!parked.waits.is_empty(), "a complete write does not wait in purgatory");
         self.produce_alarm
             .arm(parked.deadline_us, BrokerTimer::ParkedProduce, ctx);
         self.produces.push(parked);

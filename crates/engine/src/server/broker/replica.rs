@@ -195,6 +195,10 @@ impl Replica {
         if is_known && state.partition_epoch < self.partition_epoch {
             return ReplicaChange::None;
         }
+        debug_assert!(
+            !is_known || state.leader_epoch >= self.leader_epoch,
+            "the leader epoch never falls"
+        );
         let is_new_epoch = !is_known || state.leader_epoch > self.leader_epoch;
         self.partition_epoch = state.partition_epoch;
         self.leader_epoch = state.leader_epoch;
@@ -213,6 +217,7 @@ impl Replica {
     /// Becomes leader, or updates the ISR. A new leader keeps its log and its high watermark, starts its epoch at the
     /// log's end, and does not know the followers' progress.
     fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, around: &ReplicaContext) -> ReplicaChange {
+        debug_assert!(state.isr.contains(&around.me), "the leader is in its own ISR");
         let (was_leader, mut leading) = match std::mem::take(&mut self.role) {
             ReplicaRole::Leader(leading) => (true, leading),
             ReplicaRole::Follower { .. } | ReplicaRole::Waiting => {
@@ -348,6 +353,7 @@ impl Replica {
     /// Removes everything from `offset` on and limits the high watermark to the new end (`UnifiedLog.truncateTo`).
     /// Returns the number of removed records, or `None` if there was nothing to cut.
     pub fn truncate_to(&mut self, offset: Offset, now: Micros) -> Option<u64> {
+        debug_assert!(!self.is_leader(), "a leader never truncates its log");
         let removed = self.log.truncate_to(offset);
         self.note_truncation(removed, now)
     }

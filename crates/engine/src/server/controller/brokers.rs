@@ -47,6 +47,10 @@ impl Controller {
         ctx.record_as_cause(Fact::BrokerRegistered { broker });
         self.end_last_incarnation(broker, existing.as_ref(), request.previous_broker_epoch, ctx);
         let epoch = self.image.offset;
+        debug_assert!(
+            existing.is_none_or(|existing| existing.epoch < epoch),
+            "each registration has a higher broker epoch"
+        );
         let record = MetadataRecord::RegisterBroker {
             broker,
             rack: request.rack,
@@ -186,6 +190,10 @@ impl Controller {
 
     /// Unfences a broker and elects leaders for leaderless partitions (`handleBrokerUnfenced`).
     fn unfence(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+        debug_assert!(
+            self.image.brokers.get(&broker).is_some_and(|state| state.fenced),
+            "only a fenced broker is unfenced"
+        );
         ctx.record_as_cause(Fact::BrokerUnfenced { broker });
         let record = MetadataRecord::BrokerRegistrationChange {
             broker,
@@ -200,6 +208,10 @@ impl Controller {
     /// Starts a controlled shutdown: the broker leaves the ISRs, and its leaderships move
     /// at once (`handleBrokerInControlledShutdown`).
     fn start_shutdown(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+        debug_assert!(
+            self.image.brokers.get(&broker).is_some_and(|state| !state.fenced),
+            "a fenced broker needs no controlled shutdown"
+        );
         ctx.record_as_cause(Fact::BrokerShuttingDown { broker });
         let record = MetadataRecord::BrokerRegistrationChange {
             broker,

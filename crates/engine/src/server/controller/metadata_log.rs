@@ -32,6 +32,15 @@ impl Held {
 impl Controller {
     /// Writes a record to the metadata log. Only the active controller does.
     pub(super) fn write(&mut self, record: MetadataRecord, cause: EventId) {
+        debug_assert!(
+            self.quorum.leads().is_some(),
+            "only the active controller writes metadata"
+        );
+        debug_assert_eq!(
+            self.image.offset,
+            self.quorum.log_end(),
+            "the active controller has applied its whole log"
+        );
         if self.quorum.leads().is_some() {
             self.image.apply(&record);
             self.quorum.append(record, cause);
@@ -70,6 +79,11 @@ impl Controller {
 
     /// Becomes the active controller. The whole log is committed and applied (`QuorumController.claim`).
     fn step_up(&mut self, ctx: &mut Ctx) {
+        debug_assert_eq!(
+            self.image.offset,
+            self.quorum.log_end(),
+            "a controller becomes active after it has applied its whole log"
+        );
         self.active = self.quorum.leads();
         let cause = ctx.cause();
         ctx.set_cause(self.quorum.since());
@@ -103,6 +117,10 @@ impl Controller {
     }
 
     fn release_held(&mut self, ctx: &mut Ctx) {
+        debug_assert!(
+            self.held.is_sorted_by_key(|held| held.after),
+            "responses wait in the order of the log"
+        );
         let committed = self.quorum.high_watermark();
         if self.held.first().is_none_or(|held| held.after > committed) {
             return;

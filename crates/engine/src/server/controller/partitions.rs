@@ -106,6 +106,9 @@ impl Controller {
         let NextPartitionState { state, leadership } = changed;
         let mut because = ctx.cause();
         if let Some(before) = self.image.partitions.get(&partition) {
+            if ctx.bug.is_none() {
+                assert_legal_change(before, &state);
+            }
             let is_reassigned = before.is_reassigning() || before.replicas != state.replicas;
             if is_reassigned && !state.is_reassigning() {
                 because = ctx.record(Fact::ReassignmentCompleted { partition });
@@ -138,4 +141,38 @@ impl Controller {
         };
         self.write(record, because);
     }
+}
+
+/// Asserts the rules that brokers rely on for each change of a partition. A release build checks nothing.
+fn assert_legal_change(before: &PartitionState, after: &PartitionState) {
+    let is_replica = |broker: &BrokerId| after.replicas.contains(broker);
+    debug_assert_eq!(
+        after.partition_epoch,
+        before.partition_epoch + 1,
+        "each change bumps the partition epoch"
+    );
+    debug_assert!(
+        after.leader_epoch >= before.leader_epoch,
+        "the leader epoch never falls"
+    );
+    debug_assert!(
+        after.leader == before.leader || after.leader_epoch > before.leader_epoch,
+        "each new leader has a new leader epoch"
+    );
+    debug_assert!(
+        after.leader.is_none_or(|leader| after.isr.contains(&leader)),
+        "the leader is in the ISR"
+    );
+    debug_assert!(
+        after.isr.iter().chain(after.elr.iter()).all(is_replica),
+        "the ISR and the ELR have only replicas"
+    );
+    debug_assert!(
+        after.elr.iter().all(|broker| !after.isr.contains(broker)),
+        "no replica is in both the ISR and the ELR"
+    );
+    debug_assert!(
+        after.adding.iter().all(is_replica),
+        "a reassignment adds its new replicas at once"
+    );
 }

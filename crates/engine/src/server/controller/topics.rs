@@ -151,6 +151,15 @@ impl Controller {
         for (replicas, index) in assignments.into_iter().zip(first..) {
             let partition = topic.partition_at(index);
             let state = self.first_state(&replicas);
+            debug_assert!(
+                !self.image.partitions.contains_key(&partition),
+                "a partition is created once"
+            );
+            debug_assert!(
+                state.replicas.iter().copied().collect::<crate::base::BrokerSet>().len() as usize
+                    == state.replicas.len(),
+                "each replica is on another broker"
+            );
             let elected = |leader| Fact::LeaderElected {
                 partition,
                 leader,

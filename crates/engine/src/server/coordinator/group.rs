@@ -226,6 +226,11 @@ impl Group {
 
     /// Changes the state. The change becomes the cause of later events in this turn.
     pub(super) fn transition(&mut self, to: GroupStateName, turn: &mut Turn) {
+        debug_assert!(
+            may_follow(self.state, to),
+            "a group cannot go from {:?} to {to:?}",
+            self.state
+        );
         self.previous_state = self.state;
         (self.state, self.state_since_us) = (to, turn.ctx.now());
         let members = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
@@ -252,6 +257,7 @@ impl Group {
 
     /// Adds a member. The first one becomes leader (`ClassicGroup.add`).
     pub(super) fn add(&mut self, member: Member) {
+        debug_assert!(!self.is_member(&member.id), "a member id is used once");
         self.leader.get_or_insert(member.number);
         self.members.push(member);
     }
@@ -319,4 +325,18 @@ impl Group {
     pub(super) fn joined(&self) -> usize {
         self.members.iter().filter(|member| member.join.is_some()).count()
     }
+}
+
+/// Whether a classic group may change from one state to another.
+fn may_follow(from: GroupStateName, to: GroupStateName) -> bool {
+    use GroupStateName::{CompletingRebalance, Dead, Empty, PreparingRebalance, Stable};
+    matches!(
+        (from, to),
+        (Empty | CompletingRebalance | Stable, PreparingRebalance)
+            | (PreparingRebalance, Empty | CompletingRebalance)
+            | (CompletingRebalance, Stable)
+            | (_, Dead)
+            // A failed deletion restores the group as it was.
+            | (Empty, Empty)
+    )
 }

@@ -109,6 +109,11 @@ impl Group {
     /// `completeClassicGroupJoin`: starts the next generation with all members that have joined. Missing static members
     /// stay until their session ends; missing dynamic members are removed.
     fn complete_join_phase(&mut self, turn: &mut Turn) {
+        debug_assert_eq!(
+            self.state,
+            GroupStateName::PreparingRebalance,
+            "only a rebalance has a join phase"
+        );
         self.join_phase = None;
         self.remove_failed(|member| member.join.is_none() && member.instance.is_none(), turn);
         if !self.members.is_empty() && !self.elect_joined_leader() {
@@ -123,6 +128,11 @@ impl Group {
             self.transition(GroupStateName::Empty, turn);
             return self.store(vec![self.metadata_record(&[])], Stored::Nothing, None, turn);
         }
+        debug_assert!(
+            self.leader().is_some_and(|leader| leader.join.is_some()),
+            "the group leader has joined"
+        );
+        debug_assert!(self.protocol.is_some(), "the members have an assignor in common");
         self.transition(GroupStateName::CompletingRebalance, turn);
         for index in 0..self.members.len() {
             let answer = self.join_answer(&self.members[index].id, false);

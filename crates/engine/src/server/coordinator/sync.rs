@@ -48,6 +48,11 @@ impl Group {
 
     /// Stores the assignment before any member gets it, so that another coordinator would know it.
     fn store_assignment(&self, assignments: Vec<MemberAssignment>, turn: &mut Turn) {
+        debug_assert_eq!(
+            self.state,
+            GroupStateName::CompletingRebalance,
+            "an assignment follows the join phase"
+        );
         let record = self.metadata_record(&assignments);
         let then = Stored::Metadata {
             generation: self.generation,

@@ -135,6 +135,7 @@ impl Quorum {
     }
 
     fn vote_for(&mut self, candidate: u8, ctx: &mut Ctx) {
+        debug_assert!(self.voted_for.is_none(), "a voter votes once in each epoch");
         self.voted_for = Some(candidate);
         let patience = ctx.now() + self.random_election_timeout(ctx);
         if let State::Unattached { deadline_us } | State::Prospective { deadline_us, .. } = &mut self.state {

@@ -10,6 +10,10 @@ use crate::wire::{
 
 impl Quorum {
     pub(super) fn become_follower(&mut self, epoch: QuorumEpoch, leader: u8, ctx: &mut Ctx) {
+        debug_assert!(
+            epoch >= self.epoch && leader != self.me,
+            "a voter follows another voter, and never in an old epoch"
+        );
         if epoch > self.epoch {
             self.enter_epoch(epoch);
         }

@@ -13,6 +13,10 @@ impl Quorum {
     /// Starts the epoch with a record of its own. Its commit proves that all earlier records
     /// are committed too (`LeaderState.appendLeaderChangeMessage`).
     pub(super) fn become_leader(&mut self, ctx: &mut Ctx) {
+        debug_assert!(
+            matches!(&self.state, State::Candidate { votes, .. } if votes.is_won(self.voters)),
+            "only a candidate with a majority leads"
+        );
         let now = ctx.now();
         self.leader = Some(self.me);
         let epoch_start = self.log.end();
@@ -38,6 +42,7 @@ impl Quorum {
     pub(super) fn advance_high_watermark(&mut self) {
         let State::Leader(leading) = &self.state else { return };
         let reached = leading.majority_end(self.log.end(), self.voters);
+        debug_assert!(reached <= self.log.end(), "no voter is ahead of the leader");
         if reached > leading.epoch_start {
             self.high_watermark = self.high_watermark.max(reached);
         }

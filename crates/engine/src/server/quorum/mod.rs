@@ -191,6 +191,7 @@ impl Quorum {
 
     /// Enters an epoch, without a vote or a leader.
     fn enter_epoch(&mut self, epoch: QuorumEpoch) {
+        debug_assert!(epoch > self.epoch, "the epoch of a voter only grows");
         self.epoch = epoch;
         self.voted_for = None;
         self.leader = None;

@@ -289,6 +289,7 @@ impl SharePartition {
         while self.end() < first {
             self.records.push_back(record);
         }
+        debug_assert_eq!(self.end(), first, "new records follow those in flight");
         let taken = (end - first).min(self.room()).min((most - acquired.len()) as u64);
         for offset in first..first + taken {
             self.records.push_back(record);
@@ -301,6 +302,10 @@ impl SharePartition {
     fn lock(&mut self, offset: Offset, member: ShareMember, now: Micros) {
         let locked_until_us = now + self.config.record_lock_duration_us;
         let record = self.record_mut(offset);
+        debug_assert!(
+            record.state != RecordState::Acquired,
+            "one member at a time holds a record"
+        );
         record.state = RecordState::Acquired;
         record.delivery_count = record.delivery_count.saturating_add(1);
         record.member = member;
@@ -375,6 +380,11 @@ impl SharePartition {
     fn give_back(&mut self, offset: Offset, step: ShareStep, transitions: &mut Vec<Transition>) {
         let limit = self.config.delivery_count_limit;
         let record = self.record_mut(offset);
+        debug_assert_eq!(
+            record.state,
+            RecordState::Acquired,
+            "only an acquired record is released"
+        );
         let is_last = record.delivery_count >= limit;
         record.state = if is_last {
             RecordState::Archived

@@ -127,6 +127,14 @@ impl ConsumerGroup {
 
     /// Derives the state from members and epochs (`ConsumerGroup.maybeUpdateGroupState`).
     pub(super) fn update_state(&mut self, turn: &mut Turn) {
+        debug_assert!(
+            self.assignment_epoch <= self.epoch,
+            "the assignment epoch follows the group epoch"
+        );
+        debug_assert!(
+            self.members.values().all(|member| member.epoch <= self.epoch),
+            "no member is ahead of its group"
+        );
         let reconciled = |member: &ConsumerGroupMember| member.is_reconciled_to(self.assignment_epoch);
         let state = if self.members.is_empty() {
             GroupStateName::Empty

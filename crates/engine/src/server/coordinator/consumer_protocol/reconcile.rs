@@ -36,6 +36,7 @@ impl ConsumerGroupMember {
     /// `computeNextAssignment`: first the member revokes partitions outside its target. Then it enters the target's
     /// epoch with the free ones of the rest.
     fn step(&mut self, goal: Goal, is_taken: impl Fn(PartitionId) -> bool) {
+        debug_assert!(goal.epoch >= self.epoch, "a member epoch never falls");
         let wanted =
             |partition: &PartitionId| self.subscription.contains(&partition.topic) && goal.target.contains(partition);
         let (kept, lost): (Vec<Assigned>, Vec<Assigned>) = self
@@ -73,6 +74,10 @@ impl ConsumerGroupMember {
 
     fn assign(&mut self, partition: PartitionId, since: i32) {
         let index = self.assigned.partition_point(|own| own.partition < partition);
+        debug_assert!(
+            self.assigned.get(index).is_none_or(|own| own.partition != partition),
+            "a member gets a partition once"
+        );
         self.assigned.insert(index, Assigned { partition, since });
     }
 

@@ -41,6 +41,14 @@ impl ConsumerGroup {
             })
             .collect();
         let targets = assign(self.assignor(turn.config.consumer_assignor), &specs, &described);
+        debug_assert_eq!(
+            targets.iter().map(Vec::len).sum::<usize>(),
+            described
+                .iter()
+                .map(|(_, partitions)| usize::from(*partitions))
+                .sum::<usize>(),
+            "the target assignment has each subscribed partition once"
+        );
         for (member, target) in self.members.values_mut().zip(targets) {
             if *member.target != *target {
                 member.target = target.into();

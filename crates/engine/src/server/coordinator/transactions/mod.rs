@@ -367,6 +367,10 @@ impl TransactionShard {
         response: Option<(ReplyTo, ResponseBody)>,
         turn: &mut Turn,
     ) {
+        debug_assert!(
+            self.ids.get(id).is_none_or(|entry| !entry.is_writing),
+            "a transactional id has one pending transition at most"
+        );
         self.ids
             .entry(id.clone())
             .or_insert_with(|| Entry::new(partition, 0))

@@ -121,6 +121,11 @@ pub(super) fn end(
 
 /// Aborts an open transaction with the next epoch, which fences its producer (`prepareFenceProducerEpoch`).
 pub(super) fn fence(known: &TransactionMetadata, bumps_epoch: bool) -> TransactionMetadata {
+    debug_assert_eq!(
+        known.state,
+        TransactionState::Ongoing,
+        "only an open transaction is aborted to fence its producer"
+    );
     TransactionMetadata {
         epoch: known.epoch + 1,
         previous: None,
@@ -129,6 +134,7 @@ pub(super) fn fence(known: &TransactionMetadata, bumps_epoch: bool) -> Transacti
 }
 
 fn prepared(known: &TransactionMetadata, commit: bool, bumps_epoch: bool) -> TransactionMetadata {
+    debug_assert!(known.decision().is_none(), "a decision is final");
     let state = if commit {
         TransactionState::PrepareCommit
     } else {
@@ -143,6 +149,10 @@ fn prepared(known: &TransactionMetadata, commit: bool, bumps_epoch: bool) -> Tra
 
 /// The state after all markers are written (`prepareComplete`).
 pub(super) fn completed(known: &TransactionMetadata) -> TransactionMetadata {
+    debug_assert!(
+        known.decision().is_some() && known.partitions.is_empty(),
+        "a transaction completes after its decision and its last marker"
+    );
     let (producer_id, epoch) = next_identity(known);
     let state = match known.decision() {
         Some(true) => TransactionState::CompleteCommit,
