@@ -38,7 +38,7 @@ impl World {
             return self.now;
         }
         for acl in permissions(&self.setup) {
-            let given = &self.granted_acls.acls;
+            let given = &self.operations.granted_acls.acls;
             let of_user = || given.iter().filter(|own| own.principal == acl.principal);
             if of_user().any(|own| own.operation == acl.operation && own.covers(acl.resource_type, &acl.name)) {
                 continue;
@@ -47,12 +47,12 @@ impl World {
                 let password = vec![ConfigEntry::password(acl.user(), Some(Login::PASSWORD))];
                 self.ask_controller_for_client(AdminRequest::AlterDynamicConfigs(password), cause);
             }
-            self.granted_acls.acls.push(acl.clone());
-            self.granted_acls.ready_us = self.now + SPREAD_US;
+            self.operations.granted_acls.acls.push(acl.clone());
+            self.operations.granted_acls.ready_us = self.now + SPREAD_US;
             let request = self.alter_acl(acl, true);
             self.ask_controller_for_client(request, cause);
         }
-        self.granted_acls.ready_us.max(self.now)
+        self.operations.granted_acls.ready_us.max(self.now)
     }
 
     /// The authorizer with the newest ACLs. A broker applies them a moment later.

@@ -24,7 +24,6 @@ mod zones;
 
 pub use apps::monitor::{Alert, Metric};
 pub use apps::operator::Rolled;
-pub(crate) use apps::operator::Rolling;
 pub use apps::regions::Mirrored;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
 pub use control::not_done::NotDone;
@@ -41,7 +40,7 @@ pub use crate::trace::Command;
 
 use crate::apps::application::Downstream;
 use crate::apps::workload::Subjects;
-use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
+use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, TopicId, grown};
 use crate::local_call::LocalCall;
 use crate::log::RemoteStore;
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
@@ -49,7 +48,7 @@ use crate::server::share::ShareStates;
 use crate::setup::Setup;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
 use crate::wire::MetadataImage;
-use apps::regions::Crossing;
+use apps::operations::Operations;
 use apps::source::Source;
 use availability::Availability;
 use control::not_done::NotDoneSoFar;
@@ -108,15 +107,7 @@ pub struct World {
     /// Time of the last heartbeat or registration, by controller and then by broker.
     heard: Vec<Vec<Option<Micros>>>,
     externals: Box<Externals>,
-    /// The second region, with `mirror.topic`.
-    west: Option<Box<World>>,
-    /// Messages that have left for the other region since its last round.
-    crossing: Vec<Crossing>,
-    alerts: Vec<Alert>,
-    rolling: Option<Box<Rolling>>,
-    /// The rate of the mirrored topic before its region went down. A failover continues with it.
-    interrupted_rate: u32,
-    granted_acls: access::GrantedAcls,
+    operations: Box<Operations>,
 }
 
 impl World {
@@ -214,10 +205,7 @@ impl World {
             Due::Command(_) if self.script_held_us.is_some() => {}
             Due::Command(command) => self.execute(&command),
             Due::Rate(topic) => self.follow_rate(topic),
-            Due::Round(System::Monitor) => self.scrape(),
-            Due::Round(System::Operator) => self.roll(),
-            Due::Round(System::Connect) => self.reassign_task(),
-            Due::Round(_) => self.meet_west(),
+            Due::Task(task) => self.run_task(task),
             Due::Restart { node, version, cause } => self.restart_with(node, version, cause),
             Due::Admin(call) => self.administer(*call),
         }

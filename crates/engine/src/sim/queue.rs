@@ -45,8 +45,8 @@ pub(crate) enum Due {
     Rate(usize),
     /// An administrator retries a request for which there was no active controller.
     Admin(Box<ControllerCall>),
-    /// The monitoring, the operator or the link to the other region takes its next round.
-    Round(crate::base::System),
+    /// A task of the operations around the cluster is due.
+    Task(super::apps::operations::ScheduledTask),
 }
 
 /// The timer for the next record of a producer's application ([`AppTimer::Arrival`](crate::node::AppTimer::Arrival)).

@@ -1,6 +1,6 @@
 //! Creates a world from its setup.
 
-use super::access::GrantedAcls;
+use super::apps::operations::Operations;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
 use super::availability::Availability;
@@ -73,12 +73,7 @@ impl World {
             disks: vec![None; setup.brokers.into()],
             heard: vec![vec![None; setup.brokers.into()]; setup.controllers.into()],
             externals: Box::default(),
-            west: None,
-            crossing: Vec::new(),
-            alerts: Vec::new(),
-            rolling: None,
-            interrupted_rate: 0,
-            granted_acls: GrantedAcls::at_start(setup),
+            operations: Box::new(Operations::at_start(setup)),
             dictionary: Arc::new(dictionary),
             setup: Arc::new(setup.clone()),
         };

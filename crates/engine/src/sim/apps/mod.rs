@@ -2,6 +2,7 @@
 
 pub(super) mod applications;
 pub(super) mod monitor;
+pub(super) mod operations;
 pub(super) mod operator;
 pub(super) mod regions;
 pub(super) mod source;

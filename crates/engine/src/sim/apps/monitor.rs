@@ -1,5 +1,6 @@
 //! The monitoring: it reads Kafka's metrics every second, and fires an alert for each that is out of bounds.
 
+use super::operations::ScheduledTask;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System, named};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
@@ -45,11 +46,18 @@ pub struct Alert {
     pub event: EventId,
 }
 
+/// The state of the monitoring.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Monitor {
+    /// The alerts that fire, the oldest first.
+    alerts: Vec<Alert>,
+}
+
 impl World {
     /// The alerts that fire, the oldest first.
     #[must_use]
     pub fn alerts(&self) -> &[Alert] {
-        &self.alerts
+        &self.operations.monitor.alerts
     }
 
     /// The present value of a metric, over all topics of the setup.
@@ -82,7 +90,7 @@ impl World {
 
     pub(crate) fn scrape(&mut self) {
         self.queue
-            .push(self.now + SCRAPE_INTERVAL_US, Due::Round(System::Monitor));
+            .push(self.now + SCRAPE_INTERVAL_US, Due::Task(ScheduledTask::Scrape));
         let (node, causes) = (NodeId::System(System::Monitor), self.trace.counters().causes);
         for metric in Metric::ALL {
             let (limit, cause) = match metric {
@@ -92,10 +100,16 @@ impl World {
                 _ => (1, causes.isr_changed),
             };
             let (value, name) = (self.metric(metric), metric.name());
-            match self.alerts.iter().position(|alert| alert.metric == metric) {
-                Some(index) if value >= limit => self.alerts[index].value = value,
+            match self
+                .operations
+                .monitor
+                .alerts
+                .iter()
+                .position(|alert| alert.metric == metric)
+            {
+                Some(index) if value >= limit => self.operations.monitor.alerts[index].value = value,
                 Some(index) => {
-                    let fired = self.alerts.remove(index).event;
+                    let fired = self.operations.monitor.alerts.remove(index).event;
                     self.trace.record(self.now, node, fired, Fact::AlertResolved { name });
                 }
                 None if value >= limit => {
@@ -103,7 +117,7 @@ impl World {
                         .trace
                         .record(self.now, node, cause, Fact::AlertFired { name, value });
                     let since_us = self.now;
-                    self.alerts.push(Alert {
+                    self.operations.monitor.alerts.push(Alert {
                         metric,
                         value,
                         since_us,

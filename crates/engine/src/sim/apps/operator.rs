@@ -1,5 +1,6 @@
 //! The operator: a program that restarts the brokers one after the other, as Strimzi's `KafkaRoller` or a script does.
 
+use super::operations::ScheduledTask;
 use crate::apps::systems::RestartOrder;
 use crate::base::{BrokerId, EventId, Micros, NodeId, System};
 use crate::sim::queue::Due;
@@ -40,11 +41,18 @@ pub struct Rolling {
     cause: EventId,
 }
 
+/// The state of the operator who restarts the brokers.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Operator {
+    /// The rolling restart that is under way, or the last one.
+    rolling: Option<Box<Rolling>>,
+}
+
 impl World {
     /// The rolling restart that is under way, or the last one.
     #[must_use]
     pub fn rolling(&self) -> Option<&Rolling> {
-        self.rolling.as_deref()
+        self.operations.operator.rolling.as_deref()
     }
 
     pub(crate) fn begin_rolling(&mut self, is_upgrade: bool, command: &Command, cause: EventId) {
@@ -52,7 +60,7 @@ impl World {
             return self.had_no_effect(command, "the last rolling restart has not ended");
         }
         let brokers = vec![Rolled::Waiting; self.setup.brokers.into()];
-        self.rolling = Some(Box::new(Rolling {
+        self.operations.operator.rolling = Some(Box::new(Rolling {
             is_upgrade,
             brokers,
             is_done: false,
@@ -75,7 +83,9 @@ impl World {
 
     /// Takes the steps that are due.
     pub(crate) fn roll(&mut self) {
-        let Some(mut rolling) = self.rolling.take() else { return };
+        let Some(mut rolling) = self.operations.operator.rolling.take() else {
+            return;
+        };
         let (order, down_us) = (self.setup.systems.restart_order, self.setup.systems.restart_down_us);
         for (broker, state) in (1..).map(NodeId::Broker).zip(&mut rolling.brokers) {
             if self.process_of(broker) == Some(crate::sim::ProcessState::Removed) {
@@ -135,9 +145,10 @@ impl World {
             };
             self.trace.record(self.now, OPERATOR, rolling.cause, fact);
         } else {
-            self.queue.push(self.now + ROUND_US, Due::Round(System::Operator));
+            self.queue
+                .push(self.now + ROUND_US, Due::Task(ScheduledTask::RollingRestart));
         }
-        self.rolling = Some(rolling);
+        self.operations.operator.rolling = Some(rolling);
     }
 
     fn is_old(&self, node: NodeId) -> bool {

@@ -1,6 +1,7 @@
 //! The second region. It is a world of its own, with its own brokers, controllers and groups. Both worlds share only
 //! the time, and the link that MirrorMaker fetches over.
 
+use super::operations::ScheduledTask;
 use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
 use crate::base::{BrokerId, EventId, Micros, NodeId, RecordSet, System};
@@ -18,8 +19,14 @@ const ROUND_US: Micros = 10_000;
 /// The events that west keeps. The page shows only those of its MirrorMaker, in the trace of east.
 const WEST_EVENTS: usize = 4_096;
 
-/// A message on the link, with the time of its arrival and its broker.
-pub(crate) type Crossing = (Micros, BrokerId, Message);
+/// A message on the link between the regions.
+#[derive(Debug, Clone)]
+struct Crossing {
+    arrival_us: Micros,
+    /// The broker that sends or receives it.
+    broker: BrokerId,
+    message: Message,
+}
 
 /// What became of the records that one region's producers have written.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -38,12 +45,23 @@ pub struct Mirrored {
     pub processed_twice: u64,
 }
 
+/// The second region, and the link to it.
+#[derive(Debug, Clone, Default)]
+pub(super) struct RegionLink {
+    /// The second region. Only east has one, and only with `mirror.topic`.
+    west: Option<Box<World>>,
+    /// The messages that have left for the other region since the last exchange.
+    crossing: Vec<Crossing>,
+    /// The rate of the mirrored topic before its region went down, in records per second. A failover continues with it.
+    interrupted_rate: u32,
+}
+
 impl World {
     pub(crate) fn start_west(&mut self) {
         if let Some(mirrored) = self.mirrored().filter(|_| !self.setup.systems.regions.is_west) {
             let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
-            self.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
-            self.queue.push(0, Due::Round(System::Link));
+            self.operations.regions.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
+            self.queue.push(0, Due::Task(ScheduledTask::SyncRegions));
         }
     }
 
@@ -64,7 +82,7 @@ impl World {
 
     /// Executes a command in one region now. It does nothing in a region that the run does not have.
     pub fn command_in(&mut self, region: Region, command: &Command) {
-        match (region, &mut self.west) {
+        match (region, &mut self.operations.regions.west) {
             (Region::East, _) => self.command(command),
             (Region::West, Some(west)) => {
                 west.run_until(self.now);
@@ -88,7 +106,7 @@ impl World {
     pub fn region(&self, region: Region) -> Option<&World> {
         match region {
             Region::East => Some(self),
-            Region::West => self.west.as_deref(),
+            Region::West => self.operations.regions.west.as_deref(),
         }
     }
 
@@ -107,7 +125,9 @@ impl World {
 
     /// Lets west catch up, and exchanges the messages on the link.
     pub(crate) fn meet_west(&mut self) {
-        let Some(mut west) = self.west.take() else { return };
+        let Some(mut west) = self.operations.regions.west.take() else {
+            return;
+        };
         // Mirrored records use east's key ids.
         if west.dictionary.key_count() <= self.dictionary.key_count() {
             west.dictionary = self.dictionary.clone();
@@ -121,21 +141,33 @@ impl World {
                 self.trace.record(self.now, event.node, 0, event.fact);
             }
         }
-        self.west = Some(west);
-        self.queue.push(self.now + ROUND_US, Due::Round(System::Link));
+        self.operations.regions.west = Some(west);
+        self.queue
+            .push(self.now + ROUND_US, Due::Task(ScheduledTask::SyncRegions));
     }
 
     /// Puts the messages of a system on the link.
     #[inline(never)]
     pub(crate) fn send_remotely(&mut self) {
-        let at = self.now + self.setup.systems.regions.latency_us;
+        let arrival_us = self.now + self.setup.systems.regions.latency_us;
         let sent = self.outbox.remote.drain(..);
-        self.crossing
-            .extend(sent.map(|(broker, message)| (at, broker, message)));
+        self.operations
+            .regions
+            .crossing
+            .extend(sent.map(|(broker, message)| Crossing {
+                arrival_us,
+                broker,
+                message,
+            }));
     }
 
     fn arrive_from(&mut self, other: &mut World) {
-        for (at, broker, message) in other.crossing.drain(..) {
+        for Crossing {
+            arrival_us,
+            broker,
+            message,
+        } in other.operations.regions.crossing.drain(..)
+        {
             let to = NodeId::System(if let Message::Request(_) = message {
                 System::Link
             } else {
@@ -149,13 +181,13 @@ impl World {
                 sent: self.now,
                 incarnation: self.processes.incarnation(to),
             };
-            self.queue.push(at.max(self.now), Due::Message(parcel));
+            self.queue.push(arrival_us.max(self.now), Due::Message(parcel));
         }
     }
 
     /// Executes `region` and `failover`.
     pub(crate) fn order_regions(&mut self, command: &Command, cause: EventId) {
-        let Some(mut west) = self.west.take() else {
+        let Some(mut west) = self.operations.regions.west.take() else {
             return self.had_no_effect(command, "there is only one region: set mirror.topic");
         };
         west.run_until(self.now);
@@ -163,9 +195,9 @@ impl World {
         let rate_in = |world: &World| world.mirrored().map_or(0, Focus::rate);
         let rate = Some(rate_in(self).max(rate_in(&west)))
             .filter(|rate| *rate > 0)
-            .unwrap_or(self.interrupted_rate);
+            .unwrap_or(self.operations.regions.interrupted_rate);
         let consumers = self.mirrored().map_or(0, |east| east.group().consumers);
-        self.interrupted_rate = if matches!(command, Command::Region { .. }) {
+        self.operations.regions.interrupted_rate = if matches!(command, Command::Region { .. }) {
             rate
         } else {
             0
@@ -178,7 +210,7 @@ impl World {
                 _ => {}
             }
         }
-        self.west = Some(west);
+        self.operations.regions.west = Some(west);
     }
 
     /// Kills all processes of the region, or starts its cluster again. Clients come back only with a failover.
@@ -283,7 +315,7 @@ impl<'w> Focus<'w> {
     /// of the copy. `None` for other topics and groups, and for a focus in west.
     #[must_use]
     pub fn in_west(self) -> Option<Self> {
-        let west = self.world().west.as_deref()?;
+        let west = self.world().operations.regions.west.as_deref()?;
         let (own, copy) = (west.mirrored()?, west.mirror_copy()?);
         let mut pairs = [(own, copy), (copy, own)].into_iter();
         pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
@@ -294,7 +326,7 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn origin(self) -> Self {
         let is_copy = self.setup.systems.regions.is_copy(&self.topic().name) && self.writes().sent == 0;
-        let west = self.world().west.as_deref().filter(|_| is_copy);
+        let west = self.world().operations.regions.west.as_deref().filter(|_| is_copy);
         west.and_then(World::mirrored).unwrap_or(self)
     }
 

@@ -1,5 +1,6 @@
 //! The systems around Kafka in the world: their nodes, their topics, and the commands for them.
 
+use super::operations::ScheduledTask;
 use crate::apps::application::{Migration, MigrationSide, MigrationStep};
 use crate::apps::systems::{
     CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, ServiceWrites,
@@ -46,7 +47,7 @@ impl World {
         let migration = Migration::new(others.migration, others.switches_by_send_time);
         self.downstreams[group].migration = (others.migration != MigrationStep::Off).then(|| Box::new(migration));
         if setup.systems.has_alerts {
-            self.queue.push(0, Due::Round(System::Monitor));
+            self.queue.push(0, Due::Task(ScheduledTask::Scrape));
         }
         self.start_west();
         self.direct_producers(0);
@@ -251,7 +252,7 @@ impl World {
         if let Some((Node::System(SystemNode::Connect(connect)), _)) = self.nodes.get(NodeId::System(System::Connect))
             && let Some(at) = connect.lose_worker(is_clean, now)
         {
-            self.queue.push(at, Due::Round(System::Connect));
+            self.queue.push(at, Due::Task(ScheduledTask::ReassignConnectTask));
         }
     }
 
