@@ -37,6 +37,7 @@ pub mod preset;
 pub mod projections;
 pub mod real_client;
 mod record_name;
+pub mod remedy;
 mod scripted;
 mod side;
 mod span;

@@ -194,6 +194,7 @@ mod tests {
         "turns",
         "chart",
         "record_name",
+        "remedy",
         "plan",
         "design",
         "scripted",

@@ -1,4 +1,4 @@
-//! What a person can try against a lag, and the price of each.
+//! What a person can try against a lag, with the numbers that fit the paste.
 
 use super::Remedy;
 use super::group_run::GroupRun;
@@ -6,10 +6,8 @@ use crate::diagnosis::Cause;
 use crate::instructions::SERVER;
 use crate::words::count;
 use partitura_engine::setup::Setting;
+use partitura_run::remedy::{self, RemedyKind, SettingChange};
 use partitura_run::symptom::Heat;
-
-/// The keys that a salt or a second field makes of one key. A hash spreads that many about evenly.
-const KEYS_OF_ONE: usize = 64;
 
 /// The records in one call, with batch processing.
 const BATCH_SIZE: u32 = 100;
@@ -45,27 +43,23 @@ impl GroupRun<'_> {
         self.needs(self.busiest_consumer()).max(2)
     }
 
-    fn number(&self, setting: &'static Setting, real: usize) -> (&'static Setting, String) {
+    fn number(&self, setting: &'static Setting, real: usize) -> SettingChange {
         (setting, self.in_run(real).to_string())
     }
 
     fn more_consumers(&self) -> Remedy {
-        let (consumers, price) = if self.consumers < self.partitions {
+        let (consumers, kind) = if self.consumers < self.partitions {
             (
                 self.partitions.min(self.consumers * self.speed_up()),
-                "More processes, and one rebalance. Each key keeps its order.",
+                RemedyKind::MoreConsumers,
             )
         } else {
-            (
-                self.consumers + self.consumers.div_ceil(2),
-                "Each partition has a consumer already, so the new ones are idle.",
-            )
+            (self.consumers + self.consumers.div_ceil(2), RemedyKind::IdleConsumers)
         };
         Remedy {
             label: format!("{consumers} consumers"),
-            price,
             settings: vec![self.number(Setting::CONSUMERS, consumers)],
-            ..Remedy::default()
+            ..Remedy::new(kind)
         }
     }
 
@@ -73,10 +67,8 @@ impl GroupRun<'_> {
         let workers = self.speed_up();
         Remedy {
             label: format!("{workers} workers in each consumer"),
-            price: "More code in the consumer. A key keeps its order, but a partition does not. Commit only up to the \
-                    first unfinished record: with enable.auto.commit=true, a crash loses records.",
             settings: vec![(Setting::WORKERS, workers.to_string())],
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::Workers)
         }
     }
 
@@ -86,14 +78,12 @@ impl GroupRun<'_> {
         let consumers = partitions.min(self.consumers * self.speed_up());
         Remedy {
             label: format!("{partitions} partitions and {consumers} consumers"),
-            price: "It cannot be undone. Keys move, so new records can overtake those that wait. These stay in their \
-                    old partition.",
             command: Some(self.add_partitions(partitions)),
             settings: vec![
                 self.number(Setting::PARTITIONS, partitions),
                 self.number(Setting::CONSUMERS, consumers),
             ],
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::MorePartitions)
         }
     }
 
@@ -103,24 +93,19 @@ impl GroupRun<'_> {
     }
 
     fn compound_key(&self) -> Remedy {
-        let price = "The producers change, and need a second field with many values, such as a user. Only records with \
-                     the same two fields keep their order. Records that wait stay in their partition.";
-        self.other_key("a compound key", format!("compound:field:{KEYS_OF_ONE}"), price)
+        self.other_key("a compound key", remedy::compound_key(), RemedyKind::CompoundKey)
     }
 
     fn salt(&self) -> Remedy {
-        let price = "The producers change. A salted key loses its order, and its totals must be merged from several \
-                     partitions. So salt only the hot key. Records that wait stay in their partition.";
-        self.other_key("a salt", format!("salt:{KEYS_OF_ONE}"), price)
+        self.other_key("a salt", remedy::salt(), RemedyKind::Salt)
     }
 
     /// A new key only spreads the records. If the consumers were still hot then, it comes with more of them.
-    fn other_key(&self, name: &str, rule: String, price: &'static str) -> Remedy {
+    fn other_key(&self, name: &str, rule: SettingChange, kind: RemedyKind) -> Remedy {
         let mut remedy = Remedy {
             label: name.to_owned(),
-            price,
-            settings: vec![(Setting::KEY, rule)],
-            ..Remedy::default()
+            settings: vec![rule],
+            ..Remedy::new(kind)
         };
         let of_each = self.rates.iter().sum::<f64>() / self.in_run(self.consumers) as f64;
         let load = self.limit.map(|limit| (1_000.0 * of_each / limit) as u32);
@@ -141,14 +126,12 @@ impl GroupRun<'_> {
         let work_ms = self.limit.map_or(0.0, |limit| 1_000.0 / limit) * self.factor();
         Remedy {
             label: format!("batches of up to {BATCH_SIZE} records"),
-            price: "The consumer changes: it makes one call to its database for many records. The run assumes that \
-                    nine tenths of the work is the fixed cost of that call. If one record fails, its whole batch fails.",
             settings: vec![
                 (Setting::PROCESSING_MS, format!("{:.3}", 0.1 * work_ms)),
                 (Setting::PROCESSING_CALL_MS, format!("{:.3}", 0.9 * work_ms)),
                 (Setting::PROCESSING_BATCH_SIZE, BATCH_SIZE.to_string()),
             ],
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::BatchProcessing)
         }
     }
 
@@ -157,9 +140,8 @@ impl GroupRun<'_> {
         let work_ms = self.limit.map_or(0.0, |limit| 1_000.0 / limit / speed_up as f64);
         Remedy {
             label: format!("work that is {speed_up} times as fast"),
-            price: "You must find what is slow, for example with a profiler.",
             settings: vec![(Setting::PROCESSING_MS, format!("{:.3}", work_ms * self.factor()))],
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::FasterWork)
         }
     }
 
@@ -167,10 +149,8 @@ impl GroupRun<'_> {
         let consumers = self.partitions.min(3);
         Remedy {
             label: format!("starting {}", count(consumers, "consumer")),
-            price: "They continue at the committed offsets, and must work off the lag. Records that retention has \
-                    deleted since are lost to the group.",
             settings: vec![self.number(Setting::CONSUMERS, consumers)],
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::StartConsumers)
         }
     }
 }
@@ -178,18 +158,15 @@ impl GroupRun<'_> {
 fn sound_member() -> Remedy {
     Remedy {
         label: "making that member as fast as the others".to_owned(),
-        price: "You must find what is different: its machine, or the records of its partitions. A restart costs a \
-                rebalance.",
         actions: vec!["slow:c1:off".to_owned()],
-        ..Remedy::default()
+        ..Remedy::new(RemedyKind::RepairMember)
     }
 }
 
 fn dead_letter() -> Remedy {
     Remedy {
         label: "a DLQ for the failing record".to_owned(),
-        price: "The consumer changes. Later records overtake that record, and a person must look at it.",
         settings: vec![(Setting::RETRY_POISON, "off".to_owned())],
-        ..Remedy::default()
+        ..Remedy::new(RemedyKind::DeadLetterQueue)
     }
 }

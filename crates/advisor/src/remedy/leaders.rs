@@ -8,6 +8,7 @@ use crate::report::Report;
 use crate::stage::{Cast, READY_MS, Stage};
 use crate::state::{PartitionNow, TopicState};
 use partitura_format::joined;
+use partitura_run::remedy::RemedyKind;
 use partitura_run::trial::Reading;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -53,10 +54,9 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
     let election = format!("kafka-leader-election.sh {SERVER} --election-type PREFERRED --all-topic-partitions");
     let mut remedies = vec![Remedy {
         label: "a preferred election".to_owned(),
-        price: "No data moves. The clients of each partition that moves need a moment to find its new leader.",
         command: Some(election.clone()),
         actions: vec![ELECT.to_owned()],
-        ..Remedy::default()
+        ..Remedy::new(RemedyKind::PreferredElection)
     }];
     let orders = even_orders(&all);
     let most_preferred = |orders: Vec<&Vec<NodeNumber>>| {
@@ -68,10 +68,9 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
         let actions = played.map(|(number, partition)| reassign(number, &orders[partition.index as usize]));
         remedies.push(Remedy {
             label: "a new order of the replicas, and then a preferred election".to_owned(),
-            price: "No data moves, because each partition keeps its brokers. Its clients must find its new leader.",
             command: Some(format!("{}\n{election}", reassignment(&all, &orders))),
             actions: actions.chain([ELECT.to_owned()]).collect(),
-            ..Remedy::default()
+            ..Remedy::new(RemedyKind::ReorderReplicas)
         });
     }
     let (played, all) = (stage.partitions.len(), all.len());

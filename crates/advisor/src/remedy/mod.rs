@@ -9,7 +9,7 @@ use crate::report::Report;
 use crate::stage::READY_MS;
 use crate::words::and_list;
 use partitura_run::link::Task;
-use partitura_run::symptom::Cure;
+use partitura_run::remedy::{RemedyKind, SettingChange};
 use partitura_run::trial::{Reading, Script, Trial, TrialOutcome};
 use serde::Serialize;
 
@@ -34,12 +34,11 @@ pub struct Remedies {
 }
 
 /// One thing that a person can try.
-#[derive(Default)]
 struct Remedy {
     label: String,
-    price: &'static str,
+    kind: RemedyKind,
     command: Option<String>,
-    settings: Cure,
+    settings: Vec<SettingChange>,
     /// The actions come one after the other, after the first reading.
     actions: Vec<String>,
 }
@@ -169,7 +168,7 @@ impl Remedies {
     pub fn advice(&self, outcomes: &[TrialOutcome]) -> Result<Advice, String> {
         let cure = |remedy: &Remedy| PlayedCure {
             label: remedy.label.clone(),
-            price: remedy.price,
+            price: remedy.kind.trade_off(),
             command: remedy.command.clone(),
             runs: Vec::new(),
         };
@@ -242,6 +241,16 @@ fn ends(outcome: Option<&TrialOutcome>) -> Result<Ends<'_>, String> {
 }
 
 impl Remedy {
+    fn new(kind: RemedyKind) -> Self {
+        Self {
+            label: String::new(),
+            kind,
+            command: None,
+            settings: Vec::new(),
+            actions: Vec::new(),
+        }
+    }
+
     fn applied_to(&self, script: &Script) -> Script {
         let mut script = script.clone();
         for (setting, value) in &self.settings {

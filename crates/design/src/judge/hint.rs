@@ -4,6 +4,7 @@
 //! simulator by its pattern, and lists it apart. `tests/challenges.rs` applies each hint.
 
 use partitura_engine::setup::Setting;
+use partitura_run::remedy::RemedyKind;
 use serde::{Deserialize, Serialize};
 
 /// Why a run has a flaw.
@@ -55,6 +56,17 @@ impl Hint {
     #[must_use]
     pub fn text(self) -> &'static str {
         HINTS[self as usize].2
+    }
+
+    /// The entry of the catalogue of remedies that the hint advises, if it is about throughput.
+    pub(super) fn remedy(self) -> Option<RemedyKind> {
+        match self {
+            Self::SplitKey => Some(RemedyKind::Salt),
+            Self::MorePartitions => Some(RemedyKind::MorePartitions),
+            Self::MoreConsumers => Some(RemedyKind::MoreConsumers),
+            Self::MoreBrokers => Some(RemedyKind::MoreBrokers),
+            _ => None,
+        }
     }
 
     pub(super) fn because(self, words: impl Into<String>) -> Cause {

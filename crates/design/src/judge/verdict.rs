@@ -50,10 +50,14 @@ impl DemandVerdict {
         format!("{}{}", self.metric, self.rest)
     }
 
-    /// The hint for its cause, followed by that of the demand's author. `None` if it has not failed, or has neither.
+    /// Returns the hint for the cause with its trade-off, and then the hint of the requirement's author. `None` if the
+    /// requirement has not failed, or has no hint.
     #[must_use]
     pub fn hint_text(&self, demand: &Demand, glossary: &Glossary) -> Option<Text> {
-        let own = self.hint.map(|hint| glossary.text(hint.text()));
+        let own = self.hint.map(|hint| match hint.remedy() {
+            Some(remedy) => glossary.text(&format!("{} Trade-off: {}", hint.text(), remedy.trade_off())),
+            None => glossary.text(hint.text()),
+        });
         let parts: Vec<_> = own.into_iter().chain(demand.hint.clone()).map(|text| text.0).collect();
         (self.state == DemandState::Failed && !parts.is_empty()).then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
     }

@@ -17,7 +17,7 @@ pub(super) fn cures(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
 fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
     let (mut settings, mut after, mut before) = (Vec::new(), Vec::new(), Vec::new());
-    for (setting, value) in cure {
+    for (setting, value) in cure.settings {
         let scoped = match setting.scope() {
             Scope::Topic if !is_shown => setting.of(&focus.topic().name),
             Scope::Group if !is_shown => setting.of(focus.group().name()),
@@ -30,7 +30,12 @@ fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
             settings.push((scoped, value));
         }
     }
-    (!settings.is_empty()).then(|| Trial::new(&after.join(", "), &before.join(", "), settings))
+    if settings.is_empty() {
+        return None;
+    }
+    let mut trial = Trial::new(&after.join(", "), &before.join(", "), settings);
+    trial.about = format!("Trade-off: {}", cure.kind.trade_off());
+    Some(trial)
 }
 
 #[cfg(test)]
@@ -61,6 +66,7 @@ mod tests {
             let offered = trials(run.plan(), &run, Some(&run.bottleneck().expect(parts)));
             assert!(!offered.is_empty(), "{parts}");
             for trial in offered {
+                assert!(trial.about.starts_with("Trade-off: "), "{parts} with {}", trial.title);
                 let cured = played(trial.plan(run.plan()).unwrap());
                 assert_eq!(cured.bottleneck(), None, "{parts} with {}", trial.title);
             }

@@ -254,7 +254,7 @@ pub struct Trial {
     pub before: String,
     settings: Vec<(ScopedSetting, String)>,
     actions: Vec<Action>,
-    /// The explanation of the scenario's author; may be empty.
+    /// The explanation of the scenario's author, or the trade-off of a remedy. It may be empty.
     pub about: String,
 }
 

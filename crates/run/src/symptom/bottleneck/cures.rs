@@ -1,15 +1,25 @@
 //! The settings that help against a bottleneck. [`BottleneckCause::advice`] says the same in words.
 
 use super::{Bottleneck, BottleneckCause};
+use crate::remedy::{self, RemedyKind, SettingChange};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::setup::{Setting, validate};
 use partitura_engine::sim::{Focus, World};
 
-/// Settings of a bottleneck's topic, its group or the cluster, with their new values.
-pub type Cure = Vec<(&'static Setting, String)>;
+/// One way to end a bottleneck.
+#[derive(Debug, Clone)]
+pub struct Cure {
+    /// The entry of the catalogue, which has the trade-off.
+    pub kind: RemedyKind,
+    /// The new settings of the bottleneck's topic, its group or the cluster.
+    pub settings: Vec<SettingChange>,
+}
 
-/// Enough keys for each subject that a hash spreads them evenly.
-const SALT: &str = "salt:256";
+impl Cure {
+    fn new(kind: RemedyKind, settings: Vec<SettingChange>) -> Self {
+        Self { kind, settings }
+    }
+}
 
 impl Bottleneck {
     /// What would end it, each by itself. A cure may be beyond the limits of a run.
@@ -19,16 +29,10 @@ impl Bottleneck {
         let cures = match self.cause {
             BottleneckCause::HotKey => [spread(focus), faster(focus)],
             BottleneckCause::TooFewPartitions => [spread(focus), more_workers(focus).or_else(|| faster(focus))],
-            BottleneckCause::TooFewConsumers => {
-                let topics = focus.setup().topics_of(focus.group).into_iter();
-                let most = topics.map(|topic| focus.on_topic(topic).partition_count()).max();
-                [
-                    most.map(|most| vec![(Setting::CONSUMERS, most.to_string())]),
-                    faster(focus),
-                ]
-            }
+            BottleneckCause::TooFewConsumers => [more_consumers(focus), faster(focus)],
             BottleneckCause::Blocked | BottleneckCause::Retries => {
-                [Some(vec![(Setting::FAILURE_POLICY, "retry-topics".to_owned())]), None]
+                let settings = vec![(Setting::FAILURE_POLICY, "retry-topics".to_owned())];
+                [Some(Cure::new(RemedyKind::RetryTopics, settings)), None]
             }
             BottleneckCause::Brokers => [more_brokers(focus), None],
             _ => [None, None],
@@ -58,31 +62,44 @@ fn spread(focus: Focus) -> Option<Cure> {
         return None;
     }
     let count = factor(heats(focus).sum()).max(focus.partition_count().into());
-    let salt = (*focus.key_rule() != KeyRule::None).then(|| (Setting::KEY, SALT.to_owned()));
     let sizes = [Setting::PARTITIONS, Setting::CONSUMERS].map(|setting| (setting, count.to_string()));
-    Some(salt.into_iter().chain(sizes).collect())
+    if *focus.key_rule() == KeyRule::None {
+        return Some(Cure::new(RemedyKind::MorePartitions, sizes.into()));
+    }
+    let settings = [remedy::salt()].into_iter().chain(sizes).collect();
+    Some(Cure::new(RemedyKind::Salt, settings))
+}
+
+/// One consumer for each partition of the group's largest topic.
+fn more_consumers(focus: Focus) -> Option<Cure> {
+    let topics = focus.setup().topics_of(focus.group).into_iter();
+    let partitions = topics.map(|topic| focus.on_topic(topic).partition_count()).max()?;
+    let settings = vec![(Setting::CONSUMERS, partitions.to_string())];
+    Some(Cure::new(RemedyKind::MoreConsumers, settings))
 }
 
 /// `None` if the application cannot have workers, or needs more than a run takes.
 fn more_workers(focus: Focus) -> Option<Cure> {
     let workers = u64::from(focus.group().application.workers) * factor(heats(focus).max()?);
-    let cure = vec![
+    let settings = vec![
         (Setting::WORKERS, workers.to_string()),
         (Setting::WORKER_ORDER, "key".to_owned()),
     ];
     let mut setup = focus.setup().clone();
-    for (setting, value) in &cure {
+    for (setting, value) in &settings {
         setting.of(focus.group().name()).apply(value, &mut setup).ok()?;
     }
-    validate(&setup).is_ok().then_some(cure)
+    validate(&setup).ok()?;
+    Some(Cure::new(RemedyKind::Workers, settings))
 }
 
 fn faster(focus: Focus) -> Option<Cure> {
     let each_us = focus.group().application.processing_us / factor(heats(focus).max()?);
-    Some(vec![(
-        Setting::PROCESSING_MS,
-        format!("{}.{:03}", each_us / 1_000, each_us % 1_000),
-    )])
+    let each_ms = format!("{}.{:03}", each_us / 1_000, each_us % 1_000);
+    Some(Cure::new(
+        RemedyKind::FasterWork,
+        vec![(Setting::PROCESSING_MS, each_ms)],
+    ))
 }
 
 /// New brokers help only if they get partitions.
@@ -95,8 +112,9 @@ fn more_brokers(focus: Focus) -> Option<Cure> {
         .max()?;
     let brokers = u64::from(focus.setup().brokers) * factor(heat.into());
     let partitions = brokers.max(focus.partition_count().into());
-    Some(vec![
+    let settings = vec![
         (Setting::BROKERS, brokers.to_string()),
         (Setting::PARTITIONS, partitions.to_string()),
-    ])
+    ];
+    Some(Cure::new(RemedyKind::MoreBrokers, settings))
 }
