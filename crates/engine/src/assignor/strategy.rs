@@ -1,11 +1,11 @@
 //! The setting `partition.assignment.strategy`.
 
 use super::{MemberSubscription, Shares, cooperative_sticky, range, roundrobin, sticky};
-use crate::base::named;
+use partitura_format::table;
 
-named! {
+table! {
     /// An assignor of the consumer.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+    #[derive(PartialOrd, Ord)]
     pub enum Strategy {
         /// `range`: consecutive blocks, topic by topic.
         Range = "range",

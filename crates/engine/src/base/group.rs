@@ -1,7 +1,7 @@
 //! Types that describe the members of a group, for its protocols and its records.
 
-use super::named::named;
 use crate::base::{LeaderEpoch, Offset, PartitionId, TopicId};
+use partitura_format::table;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -101,9 +101,9 @@ impl From<Arc<[PartitionId]>> for Assignment {
     }
 }
 
-named! {
+table! {
     /// The assignors of the coordinator (`group.consumer.assignors`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
+    #[derive(PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
     pub enum ServerAssignor {
         /// Balanced over all topics, with few moves.
         #[default]
@@ -113,9 +113,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// A member's progress towards its target (`MemberState`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+    #[derive(Hash, Default)]
     pub enum MemberState {
         /// The member has its whole target.
         #[default]

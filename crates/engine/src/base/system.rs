@@ -1,10 +1,10 @@
 //! The systems around Kafka.
 
-use super::named;
+use partitura_format::table;
 
-named! {
+table! {
     /// A system around Kafka, with its name in actions. A run has at most one of each.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum System {
         /// A service that takes requests, and writes to its database and to Kafka.
         Service = "service",
@@ -61,9 +61,9 @@ impl System {
     }
 }
 
-named! {
+table! {
     /// Where the service writes for each request.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum ServiceWrites {
         /// To its database, and then to Kafka.
         DatabaseFirst = "database-first",
@@ -87,9 +87,9 @@ impl ServiceWrites {
     }
 }
 
-named! {
+table! {
     /// When the operator stops the next broker.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum RestartOrder {
         /// When no partition is under-replicated.
         WaitForIsr = "wait-for-isr",

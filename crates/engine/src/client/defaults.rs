@@ -4,11 +4,9 @@
 //! `tests/other_clients.rs` and `tests/client_quirks.rs` compare runs that have them with what the libraries did on a
 //! real cluster.
 
-use crate::base::named;
-
-named! {
+table! {
     /// A client library whose defaults a producer or a consumer can take.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+    #[derive(Hash, Default)]
     pub enum ClientLibrary {
         /// No library: each setting keeps its own value.
         #[default]
@@ -38,6 +36,7 @@ named! {
 type DefaultsRow = (&'static str, &'static str, &'static [(ClientLibrary, &'static str)]);
 
 use ClientLibrary::{Aiokafka, ConfluentKafka, FranzGo, KafkaGo, KafkaPython, Kafkajs, Platformatic, Sarama};
+use partitura_format::table;
 
 /// The longest `delivery.timeout.ms` that a run takes. It stands for a library without such a limit.
 const NO_LIMIT: &str = "3600000";

@@ -1,12 +1,12 @@
 //! What compression saves and costs. The simulation has no bytes to compress, so it looks both up in measurements.
 
 use super::size::RECORD_BATCH_OVERHEAD;
-use crate::base::named;
+use partitura_format::table;
 use serde::{Deserialize, Serialize};
 
-named! {
+table! {
     /// `compression.type` of a producer, each codec at its default level.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+    #[derive(Default, Serialize, Deserialize)]
     pub enum Codec {
         /// No compression.
         #[default]
@@ -22,9 +22,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// What the values of records look like, which decides how well they compress.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    #[derive(Default)]
     pub enum Content {
         /// Small JSON events of about 105 bytes.
         #[default]

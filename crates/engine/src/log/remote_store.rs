@@ -4,12 +4,13 @@
 //! always up to date, and never fails.
 
 use super::{LeaderEpochs, LogEntry, Segment};
-use crate::base::{LeaderEpoch, Micros, Offset, PartitionId, ShortMap, named};
+use crate::base::{LeaderEpoch, Micros, Offset, PartitionId, ShortMap};
+use partitura_format::table;
 use std::rc::Rc;
 
-named! {
+table! {
     /// What a broker asks of the store.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum StoreCall {
         /// Stores a segment.
         Write = "write",

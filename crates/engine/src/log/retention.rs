@@ -1,11 +1,12 @@
 //! Retention: deletes whole segments from the start of a log (`UnifiedLog.deleteOldSegments`).
 
 use super::{Log, LogEntry, Segment, Timestamp};
-use crate::base::{Micros, Offset, named};
+use crate::base::{Micros, Offset};
+use partitura_format::table;
 
-named! {
+table! {
     /// The limit that a segment has passed.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum Breach {
         /// All its records are before the log start offset.
         StartOffset = "the log start offset",

@@ -1,11 +1,12 @@
 //! Headers that an application adds to a record when it sends it on after a failure.
 
 use super::size::header_bytes;
-use crate::base::{Micros, Offset, PartitionId, named};
+use crate::base::{Micros, Offset, PartitionId};
+use partitura_format::table;
 
-named! {
+table! {
     /// Why a processing attempt failed.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    #[derive(PartialOrd, Ord, Hash)]
     pub enum FailureWhy {
         /// The record is invalid, so no attempt can succeed.
         Poison = "PoisonRecord",

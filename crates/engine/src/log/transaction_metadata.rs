@@ -1,10 +1,11 @@
 //! The state of a transactional id, as `__transaction_state` stores it.
 
-use crate::base::{Micros, PartitionId, ProducerEpoch, ProducerId, named};
+use crate::base::{Micros, PartitionId, ProducerEpoch, ProducerId};
+use partitura_format::table;
 
-named! {
+table! {
     /// The state of a producer's last transaction (`TransactionState`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum TransactionState {
         /// The producer has not written anything yet.
         Empty = "Empty",

@@ -1,10 +1,10 @@
 //! Parts that a person has put on the board, and that no record reaches yet.
 
-use crate::base::named;
+use partitura_format::table;
 
-named! {
+table! {
     /// What a part of a design is.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    #[derive(PartialOrd, Ord, Hash)]
     pub enum PartKind {
         /// The producers of one topic.
         Producers = "producers",

@@ -1,6 +1,7 @@
 //! Reasons and steps in facts: small enums with their texts.
 
 use super::text::{Field, FieldValue};
+use partitura_format::table;
 
 /// Declares enums whose variants have texts: first the text for a trace, then the one for the page, if it is different.
 /// Names in braces are fields of the fact. Brackets contain the settings that a reason depends on.
@@ -208,9 +209,9 @@ reasons! {
     }
 }
 
-crate::base::named! {
+table! {
     /// Why a coordinator aborts a transaction and fences its producer.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum FenceProducerWhy {
         /// `transaction.timeout.ms` is over.
         Timeout = "transaction.timeout.ms is over",

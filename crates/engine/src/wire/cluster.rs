@@ -2,10 +2,11 @@
 
 use super::LeaderRecovery;
 use crate::base::{
-    BrokerEpoch, BrokerId, ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ProducerEpoch, ProducerId, named,
+    BrokerEpoch, BrokerId, ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ProducerEpoch, ProducerId,
 };
 use crate::log::{CleanupPolicy, LogConfig, MaxMillis};
 use crate::wire::ShareConfig;
+use partitura_format::table;
 use std::sync::Arc;
 
 /// BrokerRegistration: a broker registers with the controller (KIP-631).
@@ -241,9 +242,9 @@ pub enum LogChange {
     All(Arc<LogConfig>),
 }
 
-named! {
+table! {
     /// The kind of a client quota (`org.apache.kafka.server.quota.QuotaType`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    #[derive(PartialOrd, Ord, Hash)]
     pub enum QuotaType {
         /// `producer_byte_rate`: bytes from a producer to a broker.
         Produce = "producer_byte_rate",
@@ -252,9 +253,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// The state of a controller in the quorum, with Kafka's name (`QuorumState`, KIP-595, KIP-996).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     #[allow(missing_docs)]
     pub enum QuorumRole {
         Unattached = "Unattached",

@@ -2,13 +2,13 @@
 //!
 //! The numbers are those of `kafka-features` of Kafka 4.4.0: see `tests/stories/recorded/upgrades.json`.
 
-use crate::base::named;
+use partitura_format::table;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
-named! {
+table! {
     /// The binary that a broker or a controller runs.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
+    #[derive(PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
     #[allow(missing_docs)]
     pub enum KafkaVersion {
         V3_9 = "3.9",
@@ -18,9 +18,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// What has a level. Kafka's controller checks an update in this order, which is that of a `HashMap`.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[derive(PartialOrd, Ord, Hash, Serialize, Deserialize)]
     pub enum Feature {
         /// `group.protocol=consumer` (KIP-848).
         Group = "group.version",
@@ -204,9 +204,9 @@ impl FeatureLevels {
     }
 }
 
-named! {
+table! {
     /// Where an update may move the levels (`FeatureUpdate.UpgradeType`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+    #[derive(Serialize, Deserialize)]
     pub enum UpgradeType {
         /// Only up.
         Upgrade = "upgrade",

@@ -1,10 +1,10 @@
 //! Schemas of records, and which of them can read which (Avro specification, *Schema Resolution*).
 
-use crate::base::named;
+use partitura_format::table;
 
-named! {
+table! {
     /// The schema of an order. The first one has the fields `id` and `amount`. Each other one has one change.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+    #[derive(Hash, Default)]
     pub enum Schema {
         /// `id` and `amount`.
         #[default]
@@ -20,9 +20,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// What a registry demands of a new schema, compared with the latest one.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    #[derive(Default)]
     pub enum Compatibility {
         /// The new schema can read old records. Consumers must be updated first.
         #[default]

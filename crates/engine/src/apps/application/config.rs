@@ -1,8 +1,9 @@
 //! Settings of an application: when it commits, and how it handles records that it cannot process.
 
 use super::{Operation, Role};
-use crate::base::{Micros, Offset, config, named};
+use crate::base::{Micros, Offset, config};
 use crate::log::FailureWhy;
+use partitura_format::table;
 
 /// When the application calls `commitSync`, if `enable.auto.commit` is off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -72,9 +73,9 @@ pub enum Guarantee {
     Outbox,
 }
 
-named! {
+table! {
     /// A call of an application after which a person can kill it.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum CallName {
         /// The application has records.
         Poll = "poll",

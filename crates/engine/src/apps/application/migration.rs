@@ -1,12 +1,13 @@
 //! The move of an application from a queue to Kafka. For a while both deliver every message, and only one has effects.
 
 use super::{Sink, SinkMetrics};
-use crate::base::{KeyId, Micros, named};
+use crate::base::{KeyId, Micros};
+use partitura_format::table;
 use std::collections::VecDeque;
 
-named! {
+table! {
     /// A step of the move.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+    #[derive(Hash, Default)]
     pub enum MigrationStep {
         /// There is no move.
         #[default]

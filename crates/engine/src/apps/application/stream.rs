@@ -1,12 +1,12 @@
 //! Settings and metrics of stream processing: applications with a state, as Kafka Streams builds them.
 
 use super::Guarantee;
-use crate::base::{Micros, config, named};
+use crate::base::{Micros, config};
 use crate::log::MaxMillis;
+use partitura_format::table;
 
-named! {
+table! {
     /// What an application does with its records.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Operation {
         /// The application has no state.
         None = "none",
@@ -23,9 +23,8 @@ named! {
     }
 }
 
-named! {
+table! {
     /// When the count of a window goes to `output.topic`.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Emit {
         /// Each time that it leaves the cache.
         Updates = "updates",
@@ -36,9 +35,8 @@ named! {
     }
 }
 
-named! {
+table! {
     /// Where an application gets its state from, when it takes over a partition.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Restore {
         /// The application reads its input again, up to the committed offset.
         Replay = "replay",

@@ -1,12 +1,12 @@
 //! Settings of the systems around Kafka.
 
 use super::OtherBrokersConfig;
-use crate::base::{Micros, RestartOrder, ServiceWrites, System, config, named};
+use crate::base::{Micros, RestartOrder, ServiceWrites, System, config};
 use crate::wire::{Compatibility, IsolationLevel, Schema};
+use partitura_format::table;
 
-named! {
+table! {
     /// Which region copies from the other.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum MirrorDirection {
         /// West copies from east.
         OneWay = "one-way",

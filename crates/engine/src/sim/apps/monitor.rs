@@ -1,16 +1,16 @@
 //! The monitoring: it reads Kafka's metrics every second, and fires an alert for each that is out of bounds.
 
 use super::operations::ScheduledTask;
-use crate::base::{BrokerId, EventId, Micros, NodeId, System, named};
+use crate::base::{BrokerId, EventId, Micros, NodeId, System};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
 use crate::trace::Fact;
+use partitura_format::table;
 
 const SCRAPE_INTERVAL_US: Micros = 1_000_000;
 
-named! {
+table! {
     /// A metric with an alert, by its name in Kafka if Kafka has it.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum Metric {
         /// Partitions with a replica that is not in sync.
         UnderReplicated = "UnderReplicatedPartitions",

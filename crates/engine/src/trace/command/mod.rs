@@ -24,12 +24,13 @@ pub use table::{Command, CommandFact};
 
 use super::text::{FieldValue, Style, fill};
 use crate::apps::workload::KeyRule;
-use crate::base::{BrokerId, BrokerList, KeyId, NodeId, named};
+use crate::base::{BrokerId, BrokerList, KeyId, NodeId};
+use partitura_format::table;
 use std::ops::RangeInclusive;
 
-named! {
+table! {
     /// One of two regions. The page shows the cluster of east.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    #[derive(Hash)]
     pub enum Region {
         /// The first region.
         East = "east",

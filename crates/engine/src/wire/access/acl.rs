@@ -1,13 +1,14 @@
 //! An entry of an access control list (KIP-11, KIP-290, `StandardAcl`).
 
-use crate::base::{ErrorCode, named};
+use crate::base::ErrorCode;
+use partitura_format::table;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
-named! {
+table! {
     /// What a user does with a resource (`AclOperation`). The names are those of `kafka-acls --operation`.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[derive(PartialOrd, Ord, Hash, Serialize, Deserialize)]
     #[allow(missing_docs)] // Each has Kafka's name.
     pub enum AclOperation {
         All = "All",
@@ -27,9 +28,9 @@ named! {
     }
 }
 
-named! {
+table! {
     /// The kind of a resource (`ResourceType`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[derive(PartialOrd, Ord, Hash, Serialize, Deserialize)]
     #[allow(missing_docs)] // Each has Kafka's name.
     pub enum ResourceType {
         Topic = "Topic",
@@ -95,9 +96,8 @@ impl ResourceType {
     }
 }
 
-named! {
+table! {
     /// Which ACLs a name selects, when they are listed or removed (`PatternType`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum PatternType {
         /// Selects the ACLs with exactly that name, whether they are literal or prefixed.
         Any = "ANY",

@@ -1,11 +1,11 @@
 //! What a client shows when it connects to a secured listener.
 
-use crate::base::named;
+use partitura_format::table;
 use std::sync::Arc;
 
-named! {
+table! {
     /// The mistake with which the producers of a topic start. It stands for their [`Login`] and their user's ACLs.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+    #[derive(Hash, Default)]
     pub enum Credentials {
         /// A valid certificate and password, and ACLs for all that they do.
         #[default]

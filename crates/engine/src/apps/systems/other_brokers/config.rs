@@ -1,11 +1,11 @@
 //! Settings of the models of other message brokers. `docs/handbook/other-brokers.md` has the source of each default.
 
 use crate::apps::application::MigrationStep;
-use crate::base::{Micros, config, named};
+use crate::base::{Micros, config};
+use partitura_format::table;
 
-named! {
+table! {
     /// The type of a queue of RabbitMQ (`x-queue-type`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum RabbitMqQueueType {
         /// On one node. It does not count deliveries.
         Classic = "classic",
@@ -23,9 +23,8 @@ impl DeliveryLimit {
     pub const DEFAULT: Self = Self(Some(20));
 }
 
-named! {
+table! {
     /// The type of an SQS queue.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum SqsQueueType {
         /// No order.
         Standard = "standard",
@@ -34,9 +33,8 @@ named! {
     }
 }
 
-named! {
+table! {
     /// The type of a subscription of Pulsar.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub enum PulsarSubscription {
         /// One consumer. Others are refused while it is connected.
         Exclusive = "exclusive",

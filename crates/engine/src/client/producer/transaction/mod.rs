@@ -8,7 +8,7 @@ pub(super) use source::TransactionalSource;
 
 use super::Producer;
 use super::idempotence::Idempotence;
-use crate::base::{ErrorCode, Micros, NodeId, ProducerEpoch, ProducerId, named};
+use crate::base::{ErrorCode, Micros, NodeId, ProducerEpoch, ProducerId};
 use crate::client::common::CoordinatorLookup;
 use crate::local_call::{Exception, LocalCall, ProducerCall, Thrown};
 use crate::node::{Alarm, ClientTimer, Ctx};
@@ -16,9 +16,9 @@ use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};
 use std::mem::discriminant;
 
-named! {
+table! {
     /// `TransactionManager.State`.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    #[derive(Default)]
     pub enum ProducerTransactionState {
         /// Before `initTransactions()`.
         #[default]
@@ -40,6 +40,7 @@ named! {
     }
 }
 use ProducerTransactionState as State;
+use partitura_format::table;
 
 /// The state of a producer with a `transactional.id`.
 #[derive(Debug, Clone, Default)]
