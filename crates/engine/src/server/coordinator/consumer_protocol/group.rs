@@ -1,7 +1,7 @@
 //! The state of a consumer group (`ConsumerGroup`).
 
 use super::member::ConsumerGroupMember;
-use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ShortMap, TopicId};
+use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ServerAssignor, ShortMap, TopicId};
 use crate::server::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact, GroupStateName};
 use crate::wire::OffsetCommitRequest;
@@ -22,6 +22,8 @@ pub(in crate::server::coordinator) struct ConsumerGroup {
     pub(super) assigned_at_us: Option<Micros>,
     /// A streams group computes no target before this time. Like Kafka's timer, it is not stored.
     pub(super) delayed_until_us: Micros,
+    /// The broker's default assignor, as of the last heartbeat.
+    pub(super) default_assignor: ServerAssignor,
     /// By member id, which is the order that assignors see.
     pub(super) members: ShortMap<MemberId, ConsumerGroupMember>,
     pub(super) last_member: u32,
@@ -44,6 +46,7 @@ impl ConsumerGroup {
             assignment_epoch: 0,
             assigned_at_us: None,
             delayed_until_us: 0,
+            default_assignor: ServerAssignor::Uniform,
             members: ShortMap::new(),
             last_member: 0,
             known: Vec::new(),
@@ -66,10 +69,9 @@ impl ConsumerGroup {
         u32::try_from(self.epoch).unwrap_or(0)
     }
 
-    /// The assignor that the first member with a wish has named, or the default.
+    /// The name of the assignor that computes the group's target assignment.
     pub(in crate::server::coordinator) fn assignor_name(&self) -> &'static str {
-        let wanted = self.members.values().find_map(|member| member.assignor);
-        wanted.unwrap_or(crate::base::ServerAssignor::Uniform).name()
+        self.assignor().name()
     }
 
     /// By member id.

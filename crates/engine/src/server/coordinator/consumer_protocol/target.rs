@@ -23,6 +23,7 @@ impl ConsumerGroup {
     /// Computes the target for the current epoch. If the last one is younger than
     /// `group.consumer.assignment.interval.ms`, a later heartbeat computes it, so that further members can join first.
     pub(super) fn update_target(&mut self, changes: &mut Changes, turn: &mut Turn) {
+        self.default_assignor = turn.config.consumer_assignor;
         let now = turn.ctx.now();
         let interval_us = turn.config.consumer_assignment_interval_us;
         let is_too_soon = self.assigned_at_us.is_some_and(|at| now < at + interval_us);
@@ -40,7 +41,7 @@ impl ConsumerGroup {
                 previous: &member.target,
             })
             .collect();
-        let targets = assign(self.assignor(turn.config.consumer_assignor), &specs, &described);
+        let targets = assign(self.assignor(), &specs, &described);
         debug_assert_eq!(
             targets.iter().map(Vec::len).sum::<usize>(),
             described
@@ -67,7 +68,7 @@ impl ConsumerGroup {
     }
 
     /// The assignor that most members ask for, or the broker's default (`computePreferredServerAssignor`).
-    fn assignor(&self, default: ServerAssignor) -> ServerAssignor {
+    pub(super) fn assignor(&self) -> ServerAssignor {
         let votes = |assignor| {
             self.members
                 .values()
@@ -75,7 +76,7 @@ impl ConsumerGroup {
                 .count()
         };
         match (votes(ServerAssignor::Uniform), votes(ServerAssignor::Range)) {
-            (0, 0) => default,
+            (0, 0) => self.default_assignor,
             (uniform, range) if range > uniform => ServerAssignor::Range,
             _ => ServerAssignor::Uniform,
         }

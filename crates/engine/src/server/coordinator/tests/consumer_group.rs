@@ -88,6 +88,9 @@ impl Replay {
                 return Err(format!("{}: {event}\n  here: {got}\n        {group}", case["id"]));
             }
         }
+        // No member of these cases names an assignor, so the group reports the broker's.
+        let reported = self.harness.coordinator.group(GROUP).and_then(|group| group.assignor());
+        assert_eq!(reported, Some(if self.is_uniform { "uniform" } else { "range" }));
         Ok(())
     }
 
