@@ -338,7 +338,7 @@ commands! {
             file "full-disk:{broker}" "full-disk:b3"
                 "fills the broker's only disk: the process ends with the next write, and starts again only after \
                 `slow-disk:b3:off`"
-            trace "disk of {broker} is full" page "filled the disk of {broker}" fault "slow the disk of {broker}"
+            trace "disk of {broker} is full" page "filled the disk of {broker}" fault "fill the disk of {broker}"
         | { broker, bytes_per_s: Some(bytes_per_s) } [broker, bytes_per_s]
             file "slow-disk:{broker}:{bytes_per_s}"
             limit bytes_per_s 1..=1_000_000_000_000, "slow-disk must be {} bytes a second, not {}"
