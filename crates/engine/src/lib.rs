@@ -59,22 +59,22 @@
 
 #![allow(rustdoc::private_intra_doc_links)] // The crate is read with its private items.
 
-// To make a run, to play it, and to read it.
+// The modules that set up a run, drive it and read its results.
 pub mod base;
 pub mod observe;
 pub mod setup;
 pub mod sim;
 pub mod trace;
 
-// The parts of a run: their settings, their state for the pictures and the invariants, and the rules that are compared
-// with Kafka's own classes.
+// The components of a run. They export their settings, their state for the pictures and the invariants, and the rules
+// that tests compare with Kafka's own classes.
 pub mod apps;
 pub mod assignor;
 pub mod client;
 pub mod log;
 pub mod server;
 
-// What passes between the parts, and between them and the world.
+// The messages and calls between the components, and between them and the `World`.
 pub mod local_call;
 pub mod node;
 pub mod wire;

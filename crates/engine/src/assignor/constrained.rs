@@ -4,18 +4,19 @@ use super::numbered::{Claims, Numbered, Owners};
 use std::collections::VecDeque;
 use tiny_sort::stable::sort_by_key;
 
-/// The new owners, and the partitions that another member has to revoke first.
+/// The result of the constrained assignment: the new owner of each partition, and whether another member has to revoke
+/// it first.
 #[derive(Debug)]
 pub(super) struct Constrained {
     pub(super) owners: Owners,
     pub(super) transferred: Vec<bool>,
 }
 
-/// The quotas, and the members that have not reached them.
+/// The minimum and maximum number of partitions per member, and the members that can still take more.
 struct Quotas {
-    /// Partitions that every member gets.
+    /// The number of partitions that every member gets.
     least: usize,
-    /// Partitions that some members get if the division has a remainder.
+    /// The number of partitions that some members get if the partitions do not divide evenly.
     most: usize,
     /// How many more members may get more than `least`.
     extras: usize,
@@ -80,7 +81,7 @@ fn owned_by(group: &Numbered, claims: &Claims, member: usize) -> Vec<usize> {
 }
 
 impl Quotas {
-    /// How many of its partitions the member keeps.
+    /// Returns how many of its `owned` partitions the member keeps, and queues the member if it can take more.
     fn keep(&mut self, member: usize, owned: usize) -> usize {
         if owned < self.least {
             self.below.push_back(member);

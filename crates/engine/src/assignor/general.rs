@@ -41,7 +41,7 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Owners {
     state.owners
 }
 
-/// Topics with few subscribers first, then by topic and index.
+/// Returns all partitions, those of topics with the fewest subscribers first, then by topic and index.
 fn in_order(group: &Numbered) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
     sort_by_key(&mut topics, |&topic| group.subscribers(topic).count());
@@ -52,11 +52,12 @@ struct State<'a> {
     group: &'a Numbered,
     owners: Owners,
     loads: Vec<usize>,
-    /// The owner in the newest generation before the last one.
+    /// For each partition, the generation and index of its previous owner: the most recent claimant that is behind the
+    /// newest generation.
     before: Vec<Option<(Option<u32>, usize)>>,
-    /// Origin and target of moved partitions.
+    /// For each partition that has moved, its original and its current owner.
     movements: Vec<Option<(usize, usize)>>,
-    /// Members that can gain or lose partitions.
+    /// For each member, whether it can gain or lose partitions.
     takes_part: Vec<bool>,
     /// Whether a member owns partitions that it no longer subscribes to.
     revokes: bool,
@@ -93,7 +94,7 @@ impl<'a> State<'a> {
         }
     }
 
-    /// The least loaded subscriber; for a tie the first by id.
+    /// Returns the topic's least loaded subscriber. A tie goes to the first by member id.
     fn least_loaded(&self, topic: usize) -> Option<usize> {
         self.group
             .subscribers(topic)
@@ -122,7 +123,8 @@ impl<'a> State<'a> {
         }
     }
 
-    /// A better owner: the previous one if it is less loaded, or else the least loaded subscriber.
+    /// Returns a member with at least two partitions fewer than the owner, if there is one: the previous owner, or else
+    /// the least loaded subscriber.
     fn better_owner(&self, partition: usize) -> Option<usize> {
         let load = self.loads[self.owners[partition]?];
         let has_less = |member: &usize| self.takes_part[*member] && load > self.loads[*member] + 1;

@@ -32,7 +32,7 @@ pub struct MemberSubscription<'a, Topic> {
     pub topics: &'a [Topic],
     /// Partitions that the member reports as owned. For the server's assignors: its previous target.
     pub owned: &'a [(Topic, u32)],
-    /// The generation in which the member got them, if any. The server's assignors ignore it.
+    /// The generation in which the member got its `owned` partitions, if known. The server's assignors ignore it.
     pub generation: Option<u32>,
 }
 

@@ -8,10 +8,11 @@ use tiny_sort::stable::{sort, sort_by, sort_by_key};
 /// The owner of each partition, by number.
 pub(super) type Owners = Vec<Option<usize>>;
 
-/// A numbered group. The assignors' rules need not know the topic type.
+/// A consumer group whose members, topics and partitions are replaced by indexes, so that the assignors need not know
+/// the topic type.
 #[derive(Debug)]
 pub(super) struct Numbered {
-    /// Number of each topic's first partition, and at the end the total.
+    /// The number of each topic's first partition, followed by the total number of partitions.
     first: Vec<usize>,
     /// The members, sorted by member id.
     pub(super) members: Vec<Claimant>,
@@ -19,20 +20,21 @@ pub(super) struct Numbered {
     pub(super) alike: bool,
 }
 
-/// A numbered member.
+/// A member's subscription and owned partitions, with indexes instead of names.
 #[derive(Debug)]
 pub(super) struct Claimant {
-    /// Index in the list of members that was given.
+    /// The member's index in the assignor's input.
     place: usize,
     /// Subscribed topics that exist, ascending.
     pub(super) topics: Vec<usize>,
-    /// Reported partitions that exist, ascending.
+    /// The partitions that the member reports as owned and that exist, ascending.
     pub(super) owned: Vec<usize>,
     pub(super) generation: Option<u32>,
 }
 
 impl Numbered {
-    /// Numbers a group. Topics without a subscriber are left out.
+    /// Replaces the names in a group by indexes, and also returns the topic for each index. Topics without a subscriber
+    /// are left out.
     pub(super) fn new<Topic: Copy + Ord>(
         topics: &[(Topic, u32)],
         members: &[MemberSubscription<'_, Topic>],
@@ -112,7 +114,7 @@ impl Numbered {
         (0..self.members.len()).filter(move |&member| self.subscribes(member, topic))
     }
 
-    /// Number of partitions of the member's topics.
+    /// Returns the most partitions that the member could get: all those of its subscribed topics.
     pub(super) fn most(&self, member: usize) -> usize {
         self.members[member]
             .topics
@@ -121,7 +123,7 @@ impl Numbered {
             .sum()
     }
 
-    /// Translates numbers back into topics and members.
+    /// Converts `owners` into the assignor's result: the partitions of each member, in the order of the input.
     pub(super) fn shares<Topic: Copy>(&self, names: &[Topic], owners: &Owners) -> Shares<Topic> {
         let mut shares = vec![Vec::new(); self.members.len()];
         for (partition, owner) in owners.iter().enumerate() {
@@ -143,8 +145,8 @@ pub(super) fn loads(owners: &Owners, members: usize) -> Vec<usize> {
     loads
 }
 
-/// Static members by instance id, then the others by member id (`AbstractPartitionAssignor.MemberInfo`,
-/// and the server's `RangeAssignor.sortMemberIds`).
+/// Orders static members first, by instance id, and then the others by member id
+/// (`AbstractPartitionAssignor.MemberInfo`, and the server's `RangeAssignor.sortMemberIds`).
 pub(super) fn static_first<Topic>(a: &MemberSubscription<'_, Topic>, b: &MemberSubscription<'_, Topic>) -> Ordering {
     match (a.instance_id, b.instance_id) {
         (Some(a), Some(b)) => as_java(a, b),
@@ -154,15 +156,16 @@ pub(super) fn static_first<Topic>(a: &MemberSubscription<'_, Topic>, b: &MemberS
     }
 }
 
-/// Compares UTF-16 code units like `String.compareTo`. Characters outside the basic plane sort differently.
+/// Compares by UTF-16 code units, like Java's `String.compareTo`. Characters outside the basic plane sort differently
+/// than in Rust.
 pub(super) fn as_java(a: &str, b: &str) -> Ordering {
     a.encode_utf16().cmp(b.encode_utf16())
 }
 
-/// The valid claims.
+/// The previous owner of each partition, after conflicts between the members' claims are resolved.
 #[derive(Debug)]
 pub(super) struct Claims {
-    /// By partition: the member with the highest generation among those that claim it.
+    /// For each partition, the member with the highest generation among those that claim it.
     pub(super) owners: Owners,
     /// Partitions that two members claim in the same generation. They belong to neither.
     pub(super) disputed: Vec<bool>,

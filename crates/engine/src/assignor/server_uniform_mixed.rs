@@ -3,7 +3,7 @@
 use super::numbered::{Numbered, Owners, loads};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
-/// Most rounds over the topics (`MAX_ITERATION_COUNT`).
+/// The maximum number of balancing rounds over the topics (`MAX_ITERATION_COUNT`).
 const MAX_ROUNDS: usize = 16;
 
 /// Members keep their partitions of subscribed topics. Free partitions go to the least loaded subscribers, topic by
@@ -64,7 +64,7 @@ fn even_out(group: &Numbered, topics: &[usize], owners: &mut Owners, loads: &mut
     }
 }
 
-/// Returns whether any partition moved.
+/// Moves the topic's partitions from its most to its least loaded subscribers. Returns whether any moved.
 fn even_out_topic(group: &Numbered, topic: usize, owners: &mut Owners, loads: &mut [usize]) -> bool {
     let mut balance = Balance::new(group.subscribers(topic).collect(), loads);
     if balance.imbalance(loads) <= 1 {
@@ -94,7 +94,7 @@ fn even_out_topic(group: &Numbered, topic: usize, owners: &mut Owners, loads: &m
     moved
 }
 
-/// The most loaded member with a partition of the topic, and its last one.
+/// Returns the most loaded member that still has a partition of the topic, and takes its last partition out of `given`.
 fn next_giver(balance: &mut Balance, given: &mut [Vec<usize>], loads: &[usize]) -> Option<(usize, usize)> {
     loop {
         let member = balance.next_most_loaded(loads)?;
@@ -109,14 +109,14 @@ fn next_giver(balance: &mut Balance, given: &mut [Vec<usize>], loads: &[usize]) 
 /// them up. Each end grows when it reaches the load of its neighbour.
 #[derive(Debug)]
 pub(super) struct Balance {
-    /// By initial load, then by member.
+    /// The members, sorted by initial load and then by index.
     row: Vec<usize>,
     least_end: usize,
     /// Load of the least loaded members before this turn.
     least: i64,
     next_least: usize,
     most_start: usize,
-    /// Members from here on have nothing to give.
+    /// The index in `row` from which on members have no partition to give up.
     most_end: usize,
     /// Load of the most loaded members before this turn.
     most: i64,
@@ -124,7 +124,7 @@ pub(super) struct Balance {
 }
 
 impl Balance {
-    /// `members` is ascending and not empty.
+    /// Sorts the members by load. `members` must be ascending and not empty.
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
         sort_by_key(&mut members, |&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
@@ -181,7 +181,7 @@ impl Balance {
         Some(member)
     }
 
-    /// Excludes the last returned member, because it has nothing to give.
+    /// Excludes the member that `next_most_loaded` last returned, because it has no partition to give up.
     pub(super) fn exclude_most_loaded(&mut self) {
         if let Some(end) = self.most_end.checked_sub(1)
             && let Ok(place) = usize::try_from(self.next_most + 1)
@@ -191,7 +191,7 @@ impl Balance {
         }
     }
 
-    /// Whether the two ends differ by at most one partition.
+    /// Whether the most and the least loaded members differ by at most one partition.
     pub(super) fn is_even(&self) -> bool {
         self.most - self.least <= 1
     }

@@ -13,7 +13,8 @@ table! {
         RoundRobin = "roundrobin",
         /// `sticky`: balanced, with as few moves as possible.
         Sticky = "sticky",
-        /// `cooperative-sticky`: the same in two steps, so that members only stop reading partitions that they lose.
+        /// `cooperative-sticky`: like `sticky`, but in two rebalances, so that members only stop reading the partitions
+        /// that they lose.
         CooperativeSticky = "cooperative-sticky",
     }
 }

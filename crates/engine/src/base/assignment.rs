@@ -1,14 +1,15 @@
-//! Replicas that a person has placed by hand.
+//! A manual replica assignment.
 
 use super::{BrokerId, BrokerIds};
 
-/// The ids of the brokers of each partition, the preferred leader first (`kafka-topics --replica-assignment`). Empty if
-/// the controller places them.
+/// A manual replica assignment: the broker ids of each partition, with the preferred leader first
+/// (`kafka-topics --replica-assignment`). Empty if the controller assigns the replicas.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ReplicaAssignment(pub Vec<Vec<u32>>);
 
 impl ReplicaAssignment {
-    /// The replicas of a topic with that many partitions and copies. `None` if this does not fit it, or its brokers.
+    /// Returns the replicas of each partition. `None` if the assignment does not match the partition count or the
+    /// replication factor, or names an unknown broker.
     #[must_use]
     pub fn replicas(&self, partitions: u16, copies: u8, ids: &BrokerIds, brokers: u8) -> Option<Vec<Vec<BrokerId>>> {
         let fits = self.0.len() == usize::from(partitions) && self.0.iter().all(|own| own.len() == usize::from(copies));

@@ -1,16 +1,17 @@
-//! The ids by which people know the brokers.
+//! The mapping between the engine's broker numbers and the `node.id` that users see.
 
 use super::{BrokerId, NodeId};
 
-/// The `node.id` of each broker, ascending. Brokers beyond the list count on from its last id, or from 1.
+/// The `node.id` of each broker, ascending. Brokers beyond the list continue from its last id, or from 1.
 ///
-/// The engine knows a broker by its place ([`BrokerId`]), so that a set of brokers fits into two bytes of an event.
-/// Places have the order of the ids, so the ids change no run. Whatever a person reads or writes has the id.
+/// The engine identifies a broker by its index from 1 ([`BrokerId`]), so that a set of brokers fits into two bytes of
+/// an event. Indexes have the same order as the ids, so the ids do not affect a run. Everything that a user reads or
+/// writes has the `node.id`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct BrokerIds(pub Vec<u32>);
 
 impl BrokerIds {
-    /// 1, 2, 3 and so on.
+    /// The default broker ids: 1, 2, 3 and so on.
     pub const PLAIN: &Self = &Self(Vec::new());
 
     /// The `node.id` of a broker.
@@ -20,11 +21,11 @@ impl BrokerIds {
         last + u32::from(broker.0) - listed as u32
     }
 
-    /// The broker with that id, among the first `brokers`.
+    /// Finds the broker with this `node.id` among the first `brokers`.
     ///
     /// # Errors
     ///
-    /// Returns a message with the ids that there are.
+    /// Returns a message that lists the valid ids if none matches.
     pub fn find(&self, id: u32, brokers: u8) -> Result<BrokerId, String> {
         let mut all = (1..=brokers).map(BrokerId);
         let found = all.clone().find(|broker| self.of(*broker) == id);

@@ -1,6 +1,6 @@
 //! Declares each setting once.
 
-/// Declares a struct of settings, their defaults, and their lines in the catalogue.
+/// Declares a struct of settings, their defaults, and their entries in the catalogue.
 ///
 /// ```text
 /// /// How long a batch waits for more records. Longer means larger batches.
@@ -8,20 +8,20 @@
 /// pub linger_us: Micros = 5_000,
 /// ```
 ///
-/// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the place in
+/// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the sort order in
 /// lists and links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the
-/// [values](crate::setup::SettingKind). After them may follow:
+/// [values](crate::setup::SettingKind). These options may follow:
 ///
 /// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;
-/// - `then(function)`: runs after a change of the field, for what depends on it;
-/// - `via(read, write)`: for a field that does not have the value itself;
-/// - `inherited(false)`: without a name in front, it sets only the first topic or group, and not the others;
-/// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own;
-/// - `preset(function)`: gives the other settings that a value stands for. Their places must be higher.
+/// - `then(function)`: runs after the field changes, to update what depends on it;
+/// - `via(read, write)`: accessors for a field that does not store the value directly;
+/// - `inherited(false)`: without a topic or group as prefix, the setting applies only to the first topic or group;
+/// - `per_topic(field)`: the setting is a cluster default, which a topic overrides with that field of its own;
+/// - `preset(function)`: returns the other settings that a value implies. They must come later in the sort order.
 ///
-/// The name also makes a constant, by which code names the setting: `Setting::LINGER_MS`.
+/// The name also yields a constant, by which code refers to the setting: `Setting::LINGER_MS`.
 ///
-/// Only `setup::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines
+/// Only `setup::setting::catalogue` reads the attribute, so names in it resolve in that module. It gets the entries
 /// from the macro that is named after `as`. A field without the attribute cannot be set.
 macro_rules! config {
     (

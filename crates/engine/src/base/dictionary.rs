@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-/// What stands between a subject and its source.
+/// The separator between a subject and its source, as in `ad-1 via billing`.
 const VIA: &str = " via ";
 
 /// Id of a key, or of a record's subject, in the [`Dictionary`].
@@ -18,7 +18,7 @@ pub struct KeyId(NonZeroU32);
 pub struct ValueId(NonZeroU32);
 
 impl KeyId {
-    /// The first key of a dictionary, for records that are about nothing.
+    /// The first key of a dictionary, used as a placeholder for records without a subject.
     pub const FIRST: Self = Self(NonZeroU32::MIN);
 
     /// Index in the dictionary, from 0.
@@ -33,7 +33,7 @@ impl KeyId {
 }
 
 impl ValueId {
-    /// No value at all, which is not the same as an empty one. Its text is `null`.
+    /// The null value, which is not the same as an empty one. Its text is `null`.
     pub const NULL: Self = Self(NonZeroU32::MAX);
 
     fn index(self) -> usize {
@@ -41,38 +41,40 @@ impl ValueId {
     }
 }
 
-/// What each record needs of its key. The texts are apart, so that this list fits into the processor's cache.
+/// The length and hash of a key, which every record needs. The texts are stored separately, so that the list of keys
+/// fits into the CPU cache.
 #[derive(Debug, Clone, Copy)]
 struct Key {
     bytes: u32,
     hash: i32,
 }
 
-/// All keys and values of a run. It only grows: first by the scenario's keys, then by typed
-/// ones, up to [`Dictionary::LIMIT`].
+/// The interned keys and values of a run. The dictionary only grows: first by the scenario's keys, then by those that a
+/// user types, up to [`Dictionary::LIMIT`].
 #[derive(Debug, Clone, Default)]
 pub struct Dictionary {
     keys: Vec<Key>,
     key_texts: Vec<Arc<str>>,
     values: Vec<Arc<str>>,
     by_key: BTreeMap<Arc<str>, KeyId>,
-    /// The headers of typed records, by their value, ascending. A record itself has no room for them.
+    /// The headers of records that a user typed, sorted by value id. A record itself has no field for headers.
     headers: Vec<(ValueId, Arc<str>)>,
-    /// By key: the subject that a salted or compound key is made of.
+    /// For each salted or compound key, by its index: the subject that it is derived from.
     spread: Vec<Option<KeyId>>,
-    /// By subject with a source in its name: the subject without that source.
+    /// For each subject like `ad-1 via billing`, by its index: the subject without that source (`ad-1`).
     before_source: Vec<Option<KeyId>>,
     /// The `client.id` of each real client, by its number from 1.
     clients: Vec<Arc<str>>,
 }
 
 impl Dictionary {
-    /// The most keys, and the most values. Further ones get `None`.
+    /// The maximum number of keys, and of values. Adding another returns `None`.
     pub(crate) const LIMIT: usize = 1_000_000;
 
-    /// The subject of the real records without a key.
+    /// The subject of the records that real clients send without a key.
     pub(crate) const NO_KEY: &str = "(no key)";
-    /// The key and the subject of the real records whose key has come too late for a place of its own.
+    /// The shared key and subject of real clients' records whose own key arrived after the limit on distinct keys was
+    /// reached.
     pub(crate) const OTHER_KEYS: &str = "(other keys)";
 
     /// Finds or adds a key. Returns `None` at the limit.
@@ -82,7 +84,8 @@ impl Dictionary {
             .or_else(|| self.key_of_bytes(text, bytes, murmur2(text.as_bytes())))
     }
 
-    /// Adds a new key with that length and that murmur2 hash. Its text may only stand for its bytes.
+    /// Adds a new key with the given length and murmur2 hash, which need not be those of `text`: the text may be just a
+    /// label for the bytes. Returns `None` at the limit.
     pub(crate) fn key_of_bytes(&mut self, text: &str, bytes: u32, hash: i32) -> Option<KeyId> {
         let id = KeyId(next_id(self.keys.len())?);
         let text: Arc<str> = text.into();
@@ -103,7 +106,7 @@ impl Dictionary {
     /// source numbers its records for itself, so they need subjects of their own. Returns `None` at the limit.
     pub fn via(this: &mut Arc<Self>, subject: KeyId, source: &str) -> Option<KeyId> {
         let text = format!("{}{VIA}{source}", this.key_text(subject));
-        // Keyframes share the dictionary, so a change may copy it.
+        // Keyframes share the dictionary, so a change may clone it. Look for the subject first.
         if let Some(id) = this.find_key(&text).filter(|id| this.source_of(*id).is_some()) {
             return Some(id);
         }
@@ -113,14 +116,15 @@ impl Dictionary {
         Some(id)
     }
 
-    /// The two parts of a subject from [`Dictionary::via`]; `None` for any other.
+    /// Splits a subject made by [`Dictionary::via`] into the inner subject and the source. Returns `None` for any other
+    /// key.
     pub fn source_of(&self, id: KeyId) -> Option<(KeyId, &str)> {
         let subject = (*self.before_source.get(id.index())?)?;
         Some((subject, &self.key_text(id)[self.key_text(subject).len() + VIA.len()..]))
     }
 
-    /// The subject without all its sources: `ad-1` for `ad-1 via billing via mail`. A record keeps its sequence number
-    /// on that way.
+    /// Returns the subject without any of its sources: `ad-1` for `ad-1 via billing via mail`. A record keeps its
+    /// sequence number as it passes through those sources.
     pub fn original(&self, mut id: KeyId) -> KeyId {
         while let Some((subject, _)) = self.source_of(id) {
             id = subject;
@@ -150,7 +154,7 @@ impl Dictionary {
         Some(id)
     }
 
-    /// The headers of the record with this value: `name:value`, with a line end between them.
+    /// Returns the headers of the record with this value, one `name:value` per line, or `None` if it has none.
     pub fn headers(&self, id: ValueId) -> Option<&str> {
         let index = self.headers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
         Some(&self.headers[index].1)
@@ -171,7 +175,7 @@ impl Dictionary {
         self.keys[id.index()].hash
     }
 
-    /// Length of the key in UTF-8.
+    /// The key's length in bytes.
     pub fn key_bytes(&self, id: KeyId) -> u32 {
         self.keys[id.index()].bytes
     }
@@ -187,7 +191,8 @@ impl Dictionary {
         NonZeroU32::new(number).map(KeyId)
     }
 
-    /// The number of the real client with that `client.id`, from 1. All after the first 254 share the last number.
+    /// Finds or adds the real client with this `client.id`, and returns its number, from 1. All clients after the first
+    /// 254 share number 255.
     pub(crate) fn client(this: &mut Arc<Self>, client_id: &str) -> u8 {
         let id = match this.clients.iter().any(|known| **known == *client_id) {
             false if this.clients.len() >= 254 => "(other clients)",

@@ -109,7 +109,7 @@ errors! {
     UnknownLeaderEpoch = 75, "UNKNOWN_LEADER_EPOCH", true, false;
     /// The request has an older broker epoch than the controller knows.
     StaleBrokerEpoch = 77, "STALE_BROKER_EPOCH", false, false;
-    /// The high watermark is not reliable yet, because the new leader's has not reached the start of its epoch.
+    /// The high watermark is not reliable yet, because it has not reached the start offset of the new leader's epoch.
     OffsetNotAvailable = 78, "OFFSET_NOT_AVAILABLE", true, false;
     /// A follower has asked for an offset that is only in the remote store (KIP-405).
     OffsetMovedToTieredStorage = 109, "OFFSET_MOVED_TO_TIERED_STORAGE", false, false;
@@ -186,7 +186,7 @@ errors! {
     /// The `group.id` is empty.
     InvalidGroupId = 24, "INVALID_GROUP_ID", false, false;
 
-    // Only real clients get the others. A test can inject each of them.
+    // Only real clients receive the codes below. A test can inject each of them.
     CorruptMessage = 2, "CORRUPT_MESSAGE", true, false;
     InvalidFetchSize = 4, "INVALID_FETCH_SIZE", false, false;
     BrokerNotAvailable = 8, "BROKER_NOT_AVAILABLE", false, false;
@@ -253,7 +253,7 @@ errors! {
 }
 
 impl ErrorCode {
-    /// Whether the client's user lacks a right, or could not authenticate.
+    /// Whether this is an authorization or authentication error.
     pub fn is_refusal(self) -> bool {
         matches!(
             self,

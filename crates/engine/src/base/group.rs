@@ -14,15 +14,15 @@ pub(crate) type InstanceId = Arc<str>;
 /// The protocol type of consumers. Kafka Connect and other users of groups have types of their own.
 pub const CONSUMER_PROTOCOL_TYPE: &str = "consumer";
 
-/// A consumer's place in a partition, as it is committed.
+/// A committed offset, with its leader epoch and metadata string.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OffsetAndMetadata {
     /// The next offset to read.
     pub offset: Offset,
-    /// The leader epoch of the record before it, if the consumer knows it. With it, the next reader notices a truncated
-    /// log (KIP-320).
+    /// The leader epoch of the record before `offset`, if the consumer knows it. The next consumer uses it to detect
+    /// log truncation (KIP-320).
     pub leader_epoch: Option<LeaderEpoch>,
-    /// A free text of the consumer. Simulated consumers have none.
+    /// The free-form metadata string that the consumer commits with the offset. Simulated consumers have none.
     pub metadata: Option<Arc<str>>,
 }
 
@@ -30,7 +30,7 @@ impl OffsetAndMetadata {
     /// `offset.metadata.max.bytes`.
     const MAX_METADATA_BYTES: usize = 4_096;
 
-    /// An offset without a text.
+    /// Creates an offset without a metadata string.
     pub fn new(offset: Offset, leader_epoch: Option<LeaderEpoch>) -> Self {
         Self {
             offset,
@@ -39,7 +39,8 @@ impl OffsetAndMetadata {
         }
     }
 
-    /// Whether a coordinator refuses it with `OFFSET_METADATA_TOO_LARGE`. The other offsets of the commit are stored.
+    /// Whether the metadata string is so long that a coordinator rejects this offset with `OFFSET_METADATA_TOO_LARGE`.
+    /// The other offsets of the commit are still stored.
     pub fn is_too_large(&self) -> bool {
         self.metadata
             .as_ref()
@@ -67,8 +68,8 @@ pub struct Subscription {
     /// The generation that the member last joined; `None` stands for Kafka's -1 (`ConsumerCoordinator.metadata`). So a
     /// member that joins again after a failed SyncGroup has new metadata, and starts a rebalance.
     pub generation: Option<u32>,
-    /// The bytes of a real client, which the leader gets unchanged. The fields above are read from them, if the
-    /// protocol type is `consumer`.
+    /// The serialized subscription of a real client, which the group leader receives unchanged. If the protocol type is
+    /// `consumer`, the other fields are parsed from it.
     pub bytes: Option<Arc<[u8]>>,
 }
 
@@ -90,7 +91,8 @@ impl Subscription {
 pub struct Assignment {
     /// The partitions, ascending.
     pub partitions: Arc<[PartitionId]>,
-    /// The bytes of a real leader, as in [`Subscription::bytes`].
+    /// The serialized assignment, if the group leader is a real client. It is passed on unchanged, like
+    /// [`Subscription::bytes`].
     pub bytes: Option<Arc<[u8]>>,
 }
 
@@ -114,10 +116,10 @@ table! {
 }
 
 table! {
-    /// A member's progress towards its target (`MemberState`).
+    /// A member's progress in reconciling with its target assignment (`MemberState`).
     #[derive(Hash, Default)]
     pub enum MemberState {
-        /// The member has its whole target.
+        /// The member owns its whole target assignment.
         #[default]
         Stable = "STABLE",
         /// The member has to revoke partitions, and has not confirmed it yet.

@@ -1,4 +1,4 @@
-//! Lists that grow as far as they are used.
+//! Indexing into a `Vec` that grows on demand.
 
 /// The entry at an index. Extends the list with defaults if it is too short.
 #[inline(always)]

@@ -15,20 +15,21 @@ pub type Micros = u64;
 /// Position of a record in a partition's log.
 pub type Offset = u64;
 
-/// Counts the leaders of a partition. Requests with an older epoch are fenced (KIP-101, KIP-320).
+/// The epoch of a partition's leader, which increases with each new leader. Requests with an older epoch are fenced
+/// (KIP-101, KIP-320).
 pub type LeaderEpoch = u32;
 
-/// A broker's registration: the offset of its record in the metadata log. A later registration makes an
+/// The epoch of a broker's registration: the offset of its record in the metadata log. A later registration makes an
 /// earlier one stale (KIP-903).
 pub type BrokerEpoch = Offset;
 
-/// Counts the leaders of the controller quorum (KIP-595).
+/// The epoch of the controller quorum's leader, which increases with each new leader (KIP-595).
 pub type QuorumEpoch = u32;
 
 /// An idempotent producer's id (KIP-98).
 pub type ProducerId = u64;
 
-/// Counts the restarts of a producer id.
+/// The epoch of a producer id, which increases with each restart under that id.
 pub type ProducerEpoch = u16;
 
 /// Sequence number of a record, by producer id, epoch and partition: 0 to 2147483647, then 0 again.
@@ -37,7 +38,7 @@ pub(crate) type Sequence = u32;
 /// A consumer group's `group.id`.
 pub type GroupId = Arc<str>;
 
-/// A broker, by its place from 1. That is its `node.id`, unless the run has [other ids](super::BrokerIds).
+/// A broker's index in the cluster, from 1. It equals the `node.id`, unless the run has [other ids](super::BrokerIds).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BrokerId(pub u8);
 
@@ -54,8 +55,8 @@ impl TopicId {
 
 /// One partition of one topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct PartitionId {
-    /// The topic.
     pub topic: TopicId,
     /// The partition's number within the topic, from 0.
     pub index: u16,
@@ -90,23 +91,23 @@ pub enum NodeId {
     Producer(u8),
     /// A consumer.
     Consumer(u8),
-    /// The producer in the process of the consumer with this number. The consumer's application uses it to send records
-    /// on. It lives as long as the consumer.
+    /// The producer inside the process of the consumer with this number. The consumer's application uses it to forward
+    /// records. It lives as long as the consumer.
     Relay(u8),
-    /// The work queue beside the topic.
+    /// The classic work queue that runs beside the topic.
     Queue,
     /// A worker of the work queue.
     Worker(u8),
     /// A member of a share group.
     ShareConsumer(u8),
-    /// A system around Kafka.
+    /// A system other than Kafka, such as a database or a schema registry.
     System(System),
     /// A real client: all connections with one `client.id`. The [`Dictionary`](super::Dictionary) has that id.
     External(u8),
 }
 
 impl NodeId {
-    /// Whether it is a real client.
+    /// Whether the node is a real client, one outside the simulation.
     #[must_use]
     pub fn is_external(self) -> bool {
         matches!(self, NodeId::External(_))
@@ -130,7 +131,7 @@ impl NodeId {
 }
 
 impl NodeId {
-    /// Index among all nodes, in the order of `Ord`.
+    /// Returns the node's sort key, which combines its kind and its number.
     pub(crate) fn place(self) -> u16 {
         let kind = match self {
             NodeId::User => 0,

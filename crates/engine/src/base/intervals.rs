@@ -5,7 +5,7 @@ use std::ops::Range;
 /// A set of numbers, stored as ranges. New numbers usually follow the last ones, so there is usually one range.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Intervals {
-    /// Ascending. Between two ranges at least one number is missing.
+    /// The ranges, ascending. They neither overlap nor touch.
     stretches: Vec<Range<u32>>,
     count: u64,
 }

@@ -10,19 +10,20 @@ pub(crate) struct NodeKind {
     /// The letters before a node's number.
     pub(crate) prefix: &'static str,
     pub(crate) node: fn(u8) -> NodeId,
-    /// The highest number with a bit of its own.
+    /// The highest node number of this kind that has its own bit in a set.
     pub(crate) most: u8,
 }
 
-/// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
-/// relay always belongs to the same sets. All real clients share one bit, too: `app`.
+/// A bit set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
+/// embedded producer (`Relay`) shares the bit of its consumer. All real clients share one bit, too: `app`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct NodeSet([u64; 2]);
 
 const BROKER_BITS: u64 = 0x7fff << 8;
 const APP_BIT: u64 = 1 << 23;
 
-/// Links carry digests, and in those the set of all brokers has the bit of `app`, too.
+/// A set with all brokers hashes as if it also had the `app` bit, because the digests in existing links were computed
+/// that way.
 impl Hash for NodeSet {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let [low, high] = self.0;
@@ -38,7 +39,8 @@ impl NodeSet {
     /// Stands for all consumers above 64 in [`NodeSet::parts`].
     pub(crate) const LATE_CONSUMERS: NodeId = NodeId::Consumer(65);
 
-    /// If one prefix begins with another, the longer one comes first: `ctrl` before `c`.
+    /// The kinds of node that a set can hold. If one prefix begins with another, the longer one comes first: `ctrl`
+    /// before `c`.
 #[rustfmt::skip]
     pub(crate) const KINDS: &[NodeKind] = &[
         NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 7 },
@@ -49,7 +51,8 @@ impl NodeSet {
         NodeKind { prefix: "app", node: NodeId::External, most: 1 },
     ];
 
-    /// A set with one node. Empty for the user, the work queue, its workers and the systems, which cannot be cut off.
+    /// Returns a set with only this node. The set is empty for the user, the work queue, its workers and the systems
+    /// around Kafka, which cannot be cut off from the network.
     #[inline]
     pub fn only(node: NodeId) -> Self {
         let bit = |number: u8, most: u8| 1u64 << (number.clamp(1, most) - 1);
@@ -83,7 +86,8 @@ impl NodeSet {
         *self = self.union(Self::only(node));
     }
 
-    /// The nodes, kind after kind. The number 0 stands for all nodes of its kind.
+    /// Lists the nodes, grouped by kind. If the set has all nodes of a kind, one node with the number 0 stands for
+    /// them.
     pub fn parts(self) -> Vec<NodeId> {
         let mut parts = Vec::new();
         for kind in Self::KINDS {
@@ -107,7 +111,7 @@ impl FromIterator<NodeId> for NodeSet {
 }
 
 impl NodeSet {
-    /// The set as in links and scenarios: `b1,b3`, `p`, `all`.
+    /// Formats the set as links and scenarios write it: `b1,b3`, `p`, `all`.
     pub fn written(self, ids: &BrokerIds) -> String {
         if self == Self::ALL {
             return "all".to_owned();

@@ -5,11 +5,11 @@ use rand_pcg::rand_core::{Rng, TryRng};
 use std::convert::Infallible;
 use xxhash_rust::xxh3::xxh3_128_with_seed;
 
-/// A random stream that depends only on the run's seed and the node's name, so that another node does not change it.
-/// The generator (PCG XSL 128/64) gives the same numbers on every machine.
+/// A stream of random numbers that depends only on the run's seed and the node's name, so that other nodes do not
+/// affect it. The generator (PCG XSL 128/64) gives the same numbers on every machine.
 ///
-/// The engine draws only with the methods here, because digests and links must outlive any version of `rand`. Code
-/// outside of a run uses the stream as a seeded generator for `rand`.
+/// The engine draws only with this type's own methods, because digests and links must stay valid across versions of
+/// `rand`. Code outside of a run uses the stream as a seeded generator for `rand`.
 #[derive(Debug, Clone)]
 pub struct Random(Pcg64Mcg, #[cfg(test)] std::collections::VecDeque<i32>);
 

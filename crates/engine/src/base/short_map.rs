@@ -1,13 +1,14 @@
 //! A map for few entries, such as one for each node, partition or setting.
 //!
-//! A sorted list is contiguous in memory, and keeps the order of the keys, which determinism requires. Its code is small,
-//! while each type of `BTreeMap` adds kilobytes to the page. Use that one for entries without a small bound.
+//! A sorted list is contiguous in memory, and keeps the keys in order, which determinism requires. Its code is small,
+//! while each instantiation of `BTreeMap` adds kilobytes to the page's download. Use `BTreeMap` when the number of
+//! entries has no small bound.
 
 use std::borrow::Borrow;
 use std::fmt;
 use std::ops::{Index, RangeInclusive};
 
-/// The largest number of entries that a lookup goes through one by one.
+/// The largest map in which a lookup uses a linear search instead of a binary one.
 const MAX_LINEAR_SEARCH: usize = 16;
 
 /// A map sorted by key. Inserting and removing shift all later entries, so the map suits up to a few hundred entries.
@@ -72,7 +73,7 @@ impl<K, V> ShortMap<K, V> {
         self.entries.iter_mut().map(|(_, value)| value)
     }
 
-    /// The values, without the map.
+    /// Consumes the map and returns its values.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
         self.entries.into_iter().map(|(_, value)| value)
     }

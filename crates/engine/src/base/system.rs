@@ -16,7 +16,7 @@ table! {
         Registry = "registry",
         /// MirrorMaker 2, which copies a topic from the other region.
         Mirror = "mirror",
-        /// The end of the link from the other region.
+        /// The local end of the network link from the other region.
         Link = "link",
         /// A model of RabbitMQ.
         RabbitMq = "rabbitmq",
@@ -37,7 +37,7 @@ impl System {
     /// The message brokers other than Kafka.
     pub const OTHER_BROKERS: [Self; 3] = [Self::RabbitMq, Self::Sqs, Self::Pulsar];
 
-    /// Whether it is a process that can be killed, stopped, paused and started.
+    /// Whether the system is a process that can be killed, stopped, paused and started.
     pub fn is_process(self) -> bool {
         self as u8 <= Self::Mirror as u8
     }
@@ -62,22 +62,22 @@ impl System {
 }
 
 table! {
-    /// Where the service writes for each request.
+    /// Where the simulated service writes for each request, and in which order.
     #[derive(Hash)]
     pub enum ServiceWrites {
-        /// To its database, and then to Kafka.
+        /// The service writes to its database, and then to Kafka.
         DatabaseFirst = "database-first",
-        /// To Kafka, and then to its database.
+        /// The service writes to Kafka, and then to its database.
         KafkaFirst = "kafka-first",
-        /// Only to its database: the row, and the event in an outbox table, in one transaction.
+        /// The service writes only to its database: the row and an event in an outbox table, in one transaction.
         Outbox = "outbox",
-        /// Only to Kafka. It has no database.
+        /// The service writes only to Kafka, and has no database.
         KafkaOnly = "kafka-only",
     }
 }
 
 impl ServiceWrites {
-    /// The systems that the service needs for it.
+    /// Returns the other systems that the service needs in order to write this way.
     pub fn systems(self) -> &'static [System] {
         match self {
             Self::DatabaseFirst | Self::KafkaFirst => &[System::Database],
@@ -88,14 +88,14 @@ impl ServiceWrites {
 }
 
 table! {
-    /// When the operator stops the next broker.
+    /// When the operator stops the next broker in a rolling restart.
     #[derive(Hash)]
     pub enum RestartOrder {
-        /// When no partition is under-replicated.
+        /// The operator waits until no partition is under-replicated.
         WaitForIsr = "wait-for-isr",
-        /// As soon as the process of the last broker has started.
+        /// The operator waits only until the process of the previous broker has started.
         NoWait = "no-wait",
-        /// Together with all others.
+        /// The operator stops all brokers at the same time.
         AllAtOnce = "all-at-once",
     }
 }

@@ -22,44 +22,45 @@ pub(crate) const RETRY_BACKOFF_US: Micros = 100_000;
 /// `default.api.timeout.ms` of the admin client.
 pub(crate) const API_TIMEOUT_US: Micros = 60_000_000;
 
-/// An administrator's client. It makes one call after the other, as at a terminal.
+/// An admin client that runs one call at a time, like a person at a terminal.
 #[derive(Debug, Clone)]
 pub(crate) struct AdminClient {
     requests: NetworkClient,
     metadata: Metadata,
-    /// The first one is in progress. Each action of the run adds at most one.
+    /// The queued calls, of which the first is in progress. Each action of the run adds at most one.
     calls: VecDeque<AdminTask>,
-    /// Number of finished calls. Requests carry it, so that late responses are ignored.
+    /// The number of finished calls. Requests are tagged with it, so that late responses to an earlier call are
+    /// ignored.
     round: u32,
-    /// When the first call times out.
+    /// The time at which the call in progress times out.
     deadline_us: Micros,
-    /// The coordinator of the first call's group.
+    /// The coordinator of the group that the call in progress is about.
     coordinator: CoordinatorLookup,
-    /// The offsets that leaders have reported for the first call.
+    /// The offsets that the call in progress will commit: given by the caller, or listed by the partition leaders.
     offsets: ShortMap<PartitionId, Offset>,
-    /// Failed calls, until the world collects them.
+    /// The commands of failed calls with their errors, kept until the `World` collects them.
     pub(crate) refused: Vec<(Command, ErrorCode)>,
 }
 
-/// What a call does with its group.
+/// The operation that an admin call performs on a consumer group.
 #[derive(Debug, Clone)]
 pub(crate) enum Work {
-    /// Resets its offsets in these topics.
+    /// Resets the group's offsets in these topics.
     Reset(Vec<Arc<str>>, ResetTo),
     Commit(Vec<(PartitionId, Offset)>),
     DeleteOffsets(Vec<PartitionId>),
     Delete,
-    /// Only finds its coordinator.
+    /// Only looks up the group's coordinator.
     Find,
 }
 
-/// A call about one group.
+/// An admin call about one consumer group.
 #[derive(Debug, Clone)]
 pub(crate) struct AdminTask {
     pub(crate) group: GroupId,
     pub(crate) work: Work,
     pub(crate) command: Command,
-    /// The event of the command.
+    /// The trace event of the command that started the call.
     pub(crate) cause: EventId,
 }
 
@@ -166,7 +167,8 @@ impl AdminClient {
         }
     }
 
-    /// `AlterConsumerGroupOffsetsHandler.handleError`, `DeleteGroupsHandler.handleError`.
+    /// Retries the call after a coordinator error, and otherwise finishes it
+    /// (`AlterConsumerGroupOffsetsHandler.handleError`, `DeleteGroupsHandler.handleError`).
     fn on_result(&mut self, error: ErrorCode, ctx: &mut Ctx) {
         match error {
             ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator => {
@@ -231,7 +233,8 @@ impl AdminClient {
         Ok(())
     }
 
-    /// Asks the leaders for the offsets that are missing. Returns whether all are there.
+    /// Sends ListOffsets to the leaders for the offsets that are still missing. Returns whether all are known, or an
+    /// error if a partition has no leader or none of the partitions exists.
     fn list_offsets(&mut self, topics: &[Arc<str>], to: ResetTo, ctx: &mut Ctx) -> Result<bool, ErrorCode> {
         let Some(image) = self.metadata.image() else {
             return Ok(false);
@@ -277,7 +280,7 @@ impl AdminClient {
         })
     }
 
-    /// Records the result of the first call, and turns to the next one.
+    /// Records the result of the call in progress, and begins the next one.
     fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;

@@ -13,35 +13,35 @@ table! {
         None = "none",
         /// Kafka's own client.
         Java = "java",
-        /// Python, on librdkafka.
+        /// The Python client that is built on librdkafka.
         ConfluentKafka = "confluent-kafka",
-        /// Python.
+        /// The Python client kafka-python.
         KafkaPython = "kafka-python",
-        /// Python, with asyncio.
+        /// A Python client for asyncio.
         Aiokafka = "aiokafka",
-        /// JavaScript.
+        /// The JavaScript client KafkaJS.
         Kafkajs = "kafkajs",
-        /// JavaScript: `@platformatic/kafka`.
+        /// The JavaScript client `@platformatic/kafka`.
         Platformatic = "platformatic",
-        /// Go.
+        /// The Go client franz-go.
         FranzGo = "franz-go",
-        /// Go.
+        /// The Go client Sarama.
         Sarama = "sarama",
-        /// Go: `segmentio/kafka-go`.
+        /// The Go client `segmentio/kafka-go`.
         KafkaGo = "kafka-go",
     }
 }
 
-/// A setting's name, its usual value, and the libraries that have another one.
+/// A setting's name, its usual default, and the libraries that have a different default.
 type DefaultsRow = (&'static str, &'static str, &'static [(ClientLibrary, &'static str)]);
 
 use ClientLibrary::{Aiokafka, ConfluentKafka, FranzGo, KafkaGo, KafkaPython, Kafkajs, Platformatic, Sarama};
 use partitura_format::table;
 
-/// The longest `delivery.timeout.ms` that a run takes. It stands for a library without such a limit.
+/// The longest `delivery.timeout.ms` that the simulation accepts. Used for libraries without such a timeout.
 const NO_LIMIT: &str = "3600000";
 
-/// The highest `max.poll.records`. It stands for a library that hands over all that it has fetched.
+/// The highest `max.poll.records`. Used for libraries that give the application everything they have fetched.
 const ALL_FETCHED: &str = "2147483647";
 
 const OF_PRODUCERS: &[DefaultsRow] = &[
@@ -137,10 +137,10 @@ const OF_PRODUCERS: &[DefaultsRow] = &[
             (KafkaGo, "1000"),
         ],
     ),
-    // `WriteMessages` returns when its batch has its answer.
+    // `WriteMessages` blocks until the response for its batch has arrived.
     ("send.await", "off", &[(KafkaGo, "on")]),
     (
-        // 1000 is the most that a run takes. It stands for no limit.
+        // 1000 is the highest value that the simulation accepts. It stands for no limit.
         "max.in.flight.requests.per.connection",
         "5",
         &[
@@ -254,7 +254,7 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
             (KafkaGo, "off"),
         ],
     ),
-    // These three commit at a fixed place of their loop, as an application does: kafkajs after a batch, platformatic
+    // These three commit at a fixed point in their loop, as an application does: kafkajs after a batch, platformatic
     // after a fetch, and kafka-go before `ReadMessage` returns.
     (
         "enable.auto.commit",
@@ -278,14 +278,16 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
             (KafkaGo, "on-timer"),
         ],
     ),
-    // sarama's handler marks each record after its work. kafka-python's iterator moves the position record by record.
+    // sarama's handler marks each record after processing it. kafka-python's iterator moves the position record by
+    // record.
     (
         "enable.auto.offset.store",
         "true",
         &[(KafkaPython, "false"), (Sarama, "false")],
     ),
     (
-        // How many records the application has in hand: one, the channel of a claim, or all that was fetched.
+        // How many records the application holds at a time: one, the buffered channel of a claim, or all that was
+        // fetched.
         "max.poll.records",
         "500",
         &[
@@ -300,29 +302,31 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
     ),
 ];
 
-/// What a library does in another way than Java's client, when its user lacks a permission or cannot authenticate.
+/// A way in which a library differs from the Java client after an authorization or authentication error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Quirk {
-    /// A consumer ends with its first such error.
+    /// A consumer stops at its first authorization or authentication error.
     ConsumerEnds,
-    /// After its first missing permission, an idempotent producer fails each record.
+    /// After its first authorization error, an idempotent producer fails every record.
     ProducerEnds,
     /// The library only logs a failed authentication, and tries again. Records wait.
     WaitsForAuthentication,
-    /// A refused heartbeat or commit is an error at once. The member drops its partitions, and joins again.
+    /// A heartbeat or commit that is denied is reported as an error at once. The member drops its partitions and
+    /// rejoins.
     RejoinsWhenRefused,
-    /// The application does not learn of a refused commit.
+    /// The application is not told when a commit is denied.
     HidesRefusedCommits,
-    /// A consumer asks again and again for a topic that it may not describe.
+    /// A consumer keeps requesting metadata for a topic that it is not authorized to describe.
     AsksForHiddenTopics,
-    /// Meanwhile it does not join its group, and so reads no other topic.
+    /// While a consumer is not authorized to describe one of its topics, it does not join its group, and so reads no
+    /// other topic.
     NeedsAllTopics,
-    /// A group's leader gives out no partition of a topic that it may not describe, and reports nothing.
+    /// A group leader assigns no partitions of a topic that it is not authorized to describe, and reports no error.
     LeaderSkipsHiddenTopics,
 }
 
 impl ClientLibrary {
-    /// Whether the library has the quirk. `tests/stories/recorded/security.json` has what each one did.
+    /// Whether the library has the quirk. `tests/stories/recorded/security.json` records what each library did.
     pub(crate) fn has(self, quirk: Quirk) -> bool {
         match quirk {
             Quirk::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
@@ -336,7 +340,7 @@ impl ClientLibrary {
         }
     }
 
-    /// The names, for the settings that choose a library.
+    /// The names of all libraries, as values for the settings that choose one.
     pub(crate) const NAMES: [&'static str; Self::ALL.len()] = {
         let mut names = [""; Self::ALL.len()];
         let mut index = 0;
@@ -364,20 +368,21 @@ impl ClientLibrary {
         }
     }
 
-    /// The names and values that the library with this name gives a producer.
+    /// Returns the producer defaults of the library with this name, as pairs of setting name and value.
     pub(crate) fn producer_defaults(name: &str) -> Vec<(&'static str, &'static str)> {
         Self::column(name, OF_PRODUCERS)
     }
 
-    /// The names and values of the settings that the library with this name gives a consumer.
+    /// Returns the consumer defaults of the library with this name, as pairs of setting name and value.
     pub(crate) fn consumer_defaults(name: &str) -> Vec<(&'static str, &'static str)> {
         Self::column(name, OF_CONSUMERS)
     }
 
-    /// The defaults that the library changes for a producer with idempotence or a transactional id.
+    /// Returns the defaults that the library changes for a producer with idempotence or a transactional id.
     ///
-    /// librdkafka, aiokafka and kafkajs number the batches of a transaction by themselves. platformatic and sarama
-    /// refuse a transaction without idempotence, and sarama also refuses idempotence without `acks=all`.
+    /// librdkafka, aiokafka and kafkajs add sequence numbers to the batches of a transaction automatically.
+    /// platformatic and sarama refuse a transaction without idempotence, and sarama also refuses idempotence without
+    /// `acks=all`.
     pub(crate) fn implied_defaults(self, is_idempotent: bool, has_id: bool) -> Vec<(&'static str, &'static str)> {
         const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
         const ENDLESS: (&str, &str) = ("retries", "2147483647");
@@ -387,7 +392,7 @@ impl ClientLibrary {
         }
         let own: &[_] = match self {
             Aiokafka => &[("acks", "all")],
-            // kafkajs sets no limit, but the simulated producer needs Java's.
+            // kafkajs does not limit the requests in flight, but the simulated producer needs Java's limit.
             Kafkajs if is_idempotent => &[(IN_FLIGHT, "5"), ENDLESS],
             ConfluentKafka | Kafkajs => &[(IN_FLIGHT, "5")],
             Platformatic => &[("acks", "all"), (IN_FLIGHT, "1"), ENDLESS],

@@ -8,7 +8,7 @@ use crate::wire::OffsetCommitRequest;
 pub enum ProducerCall {
     /// `initTransactions()`.
     Init,
-    /// `beginTransaction()`. It sends nothing.
+    /// `beginTransaction()`, which sends no request.
     Begin,
     /// `sendOffsetsToTransaction()`, with the consumer's group metadata.
     SendOffsets(Box<OffsetCommitRequest>),
@@ -25,7 +25,7 @@ pub enum ProducerCall {
 }
 
 impl ProducerCall {
-    /// The name of the method.
+    /// The name of the method in `KafkaProducer`, such as `commitTransaction`.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Init | Self::Reopen => "initTransactions",
@@ -42,17 +42,17 @@ impl ProducerCall {
 /// The class of an exception of the Java client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Exception {
-    /// The call is not allowed in this state.
+    /// An `IllegalStateException`: the call is not allowed in the client's current state.
     IllegalState,
     /// A plain `KafkaException`.
     Kafka,
-    /// The group has refused offsets, because the consumer is no longer the member that it was.
+    /// A `CommitFailedException`: the group rejected the offsets, because the consumer's membership is stale.
     CommitFailed,
     /// The record was dropped, because its transaction was aborted.
     TransactionAborted,
     /// There is no committed offset, and `auto.offset.reset` is `none`.
     NoOffsetForPartition,
-    /// The exception of an error code.
+    /// The exception that corresponds to this error code.
     Of(ErrorCode),
 }
 
@@ -69,7 +69,7 @@ impl Exception {
         }
     }
 
-    /// The error code, if there is one.
+    /// The exception's error code, or `UnknownServerError` if it has none.
     pub fn code(self) -> ErrorCode {
         match self {
             Self::Of(error) => error,
@@ -81,11 +81,11 @@ impl Exception {
 /// An exception with its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Thrown {
-    /// The exception.
+    /// The class of the exception that was thrown.
     pub class: Exception,
-    /// The exception that led to it.
+    /// The underlying exception, if `class` wraps one.
     pub cause: Option<Exception>,
-    /// Whether the producer is of no more use. Otherwise an abort lets it continue.
+    /// Whether the producer is unusable from now on. Otherwise it can continue after an abort.
     pub is_fatal: bool,
 }
 
@@ -100,8 +100,8 @@ impl From<Exception> for Thrown {
 }
 
 impl Thrown {
-    /// The call that an application makes next, after `call` has thrown this: the same again after a timeout, a new
-    /// producer after a fatal error, and else an abort.
+    /// Returns the call that an application makes after `call` has thrown this exception: a retry after a timeout, a
+    /// new producer after a fatal error or a failed init or abort, and otherwise an abort.
     pub(crate) fn remedy(self, call: ProducerCall) -> ProducerCall {
         match (self.class, call) {
             _ if self.is_fatal => ProducerCall::Reopen,

@@ -8,74 +8,75 @@ use crate::base::{KeyId, Offset, PartitionId};
 use crate::log::{Record, RetryHeaders, Timestamp};
 use std::sync::Arc;
 
-/// The topic that a relay sends a record to.
+/// The topic to which a relay (a producer in a consumer's process) sends a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Destination {
-    /// The original topic: a redrive.
+    /// The original topic, for a record that is redriven.
     Main,
     /// The retry topic with this number, from 1.
     Tier(u8),
     /// The dead-letter topic.
     DeadLetters,
-    /// A topic for results, by its place among those of the relay.
+    /// An output topic, by its index among the relay's output topics.
     Output(u8),
 }
 
-/// How a relay chooses the partition.
+/// How a relay (a producer in a consumer's process) chooses the partition of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Partitioning {
-    /// By its number, usually that of the source partition. So the records of a key stay together, as with Spring
-    /// Kafka's `DeadLetterPublishingRecoverer`.
+    /// The partition with this index, usually that of the source partition. So the records of a key stay together, as
+    /// with Spring Kafka's `DeadLetterPublishingRecoverer`.
     Index(u16),
-    /// By the hash of the key, as Kafka's producer does.
+    /// Chooses the partition by the hash of the record's key, as Kafka's producer does.
     ByKey,
-    /// By the hash of another key than the record has, as a `StreamPartitioner` can.
+    /// Chooses the partition by the hash of this key instead of the record's own, as a `StreamPartitioner` can.
     ByHashOf(KeyId),
-    /// One of the partitions of the first topic that have a leader, chosen by this random number.
+    /// One of the main topic's partitions that have a leader, chosen by this random number.
     Available(u32),
 }
 
-/// A record that the application sends on. Subject and sequence are its identity.
+/// A record that a consumer's application forwards through its producer. The record's `subject` and `sequence` identify
+/// it.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct RelayedRecord {
-    /// Identifies this `send()` for the application.
+    /// The id by which the application matches this `send()` with its callback.
     pub ticket: u32,
     /// The target topic.
     pub to: Destination,
-    /// The target partition.
+    /// How the target partition is chosen.
     pub partition: Partitioning,
-    /// The record.
     pub record: Record,
     /// The headers that the application adds.
     pub headers: Option<RetryHeaders>,
     /// The timestamp, if the application sets one.
     pub timestamp: Option<Timestamp>,
-    /// The name of its source, if the topic has several. On the way to the relay it becomes a part of the subject
-    /// ([`Dictionary::via`](crate::base::Dictionary::via)).
+    /// The name of the record's source, if the topic has several. On the way to the relay, the name becomes part of the
+    /// record's `subject` ([`Dictionary::via`](crate::base::Dictionary::via)).
     pub source: Option<Arc<str>>,
 }
 
-/// A call between a consumer and its relay: `send()` and its callback.
+/// An in-process call between a consumer's application and its producer (the relay), or the result of one.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum LocalCall {
-    /// To the relay: send this record.
+    /// Asks the relay to send this record.
     Send(Box<RelayedRecord>),
-    /// From the relay: the result of a `send()`.
+    /// The relay reports the result of a `send()`, like its callback.
     Sent {
-        /// Identifies the `send()`.
+        /// The id of the `send()` that this result belongs to.
         ticket: u32,
-        /// Partition and offset, or the error.
+        /// The partition and offset at which the record was stored, or the exception.
         stored: Result<(PartitionId, Offset), Exception>,
     },
-    /// From the relay: `send()` itself has thrown.
+    /// The relay reports that `send()` itself has thrown.
     Refused {
-        /// Identifies the `send()`.
+        /// The id of the `send()` that has thrown.
         ticket: u32,
-        /// The exception.
         thrown: Thrown,
     },
-    /// To the relay: make this call.
+    /// Asks the relay to make this producer call.
     Call(ProducerCall),
-    /// From a producer: a call has returned, or has thrown.
+    /// A producer reports that a call has returned or thrown.
     Returned(ProducerCall, Result<(), Thrown>),
 }

@@ -8,18 +8,18 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::rc::Rc;
 
-/// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of
-/// a world share one.
+/// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of a `World`
+/// share one instance.
 #[derive(Debug, Clone)]
 pub struct Batch {
     /// The producer, or the broker for a coordinator's records.
     pub producer: NodeId,
-    /// Number of records that the producer sent to this partition before this batch. It identifies the records,
+    /// The number of records that the producer sent to this partition before this batch. Identifies the records,
     /// whatever happens to them. Not part of Kafka's format.
     pub ordinal: u32,
-    /// Sequence number of an idempotent producer.
+    /// The producer id, epoch and first sequence number. `None` if the producer is not idempotent.
     pub sequence: Option<BatchSequence>,
-    /// When `send()` took the first record. That is its timestamp, unless it has one of its own.
+    /// The time of the first record's `send()`. Also that record's timestamp, unless the application has set one.
     pub base_timestamp_us: Micros,
     /// When `send()` took the last record.
     pub max_timestamp_us: Micros,
@@ -33,7 +33,7 @@ pub struct Batch {
     pub(super) extras: Option<Box<Extras>>,
 }
 
-/// What most batches do not have. Each list has one item for each record, or none.
+/// The rarely used fields of a batch, kept separately. Each list is empty or has one item per record.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Extras {
     pub(super) coordinator_records: Vec<CoordinatorRecord>,
@@ -52,17 +52,16 @@ pub(super) struct Extras {
 
 /// The producer id and sequence number of a batch (KIP-98).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct BatchSequence {
-    /// The producer id.
     pub producer_id: ProducerId,
-    /// The producer epoch.
     pub epoch: ProducerEpoch,
     /// Sequence number of the first record.
     pub base: Sequence,
 }
 
 impl Batch {
-    /// A control batch, as the broker `by` writes it.
+    /// Creates the control batch with a transaction marker, as written by the broker `by`.
     pub fn of_marker(marker: Marker, by: NodeId, now: Micros) -> Rc<Self> {
         let extras = Extras {
             is_control: true,
@@ -92,7 +91,8 @@ impl Batch {
 
     /// The records, in order. A control batch has none, and neither has a batch that compaction has emptied.
     ///
-    /// Those of a real client take 24 bytes each from then on. So count them with [`Batch::len`].
+    /// A real client's records are unpacked by this call, and take 24 bytes each from then on. To only count them, use
+    /// [`Batch::len`].
     #[inline]
     pub fn records(&self) -> &[Record] {
         &self.records
@@ -121,13 +121,14 @@ impl Batch {
         self.extras.as_ref().map_or(&[], |extras| &extras.headers)
     }
 
-    /// The bytes behind it, if a real client has written it.
+    /// The reference to the batch's original bytes. `None` unless a real client has written the batch.
     #[inline]
     pub fn payload(&self) -> Option<&Payload> {
         self.extras.as_ref()?.payload.as_deref()
     }
 
-    /// The time of the append, if its topic has `LogAppendTime` and it has records.
+    /// The time at which the broker appended the batch. `None` if the topic does not use `LogAppendTime`, or the batch
+    /// is empty.
     pub fn log_append_time(&self) -> Option<Timestamp> {
         self.extras.as_ref().filter(|extras| extras.is_log_append_time)?;
         (!self.is_empty()).then(|| self.max_timestamp())
@@ -139,18 +140,18 @@ impl Batch {
         self.records.len() as u32
     }
 
-    /// Whether it has no records.
+    /// Whether the batch has no records.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Number of offsets that it takes: that of its records before compaction, and 1 for a marker.
+    /// The number of offsets that the batch spans: its record count before compaction, or 1 for a marker.
     #[inline]
     pub fn offsets(&self) -> u32 {
         self.offsets
     }
 
-    /// The index that a record had before compaction.
+    /// Returns the offset of the record at `index`, relative to the batch. Differs from `index` only after compaction.
     #[inline]
     pub fn offset_delta(&self, index: usize) -> u32 {
         self.offset_deltas().get(index).map_or(index as u32, |delta| *delta)
@@ -196,7 +197,7 @@ impl Batch {
         })
     }
 
-    /// The largest timestamp of its records.
+    /// The largest timestamp of the batch's records.
     #[inline]
     pub fn max_timestamp(&self) -> Timestamp {
         let own = |extras: &Extras| extras.timestamp.or(extras.timestamps.iter().max().copied());
@@ -219,7 +220,7 @@ impl Batch {
             .map(|sequence| sequence.producer_id)
     }
 
-    /// Whether it is a control batch. Consumers do not pass these to applications.
+    /// Whether this is a control batch. Consumers do not pass these to applications.
     #[inline]
     pub fn is_control(&self) -> bool {
         self.extras.as_ref().is_some_and(|extras| extras.is_control)
@@ -230,17 +231,18 @@ impl Batch {
         self.extras.as_ref()?.marker
     }
 
-    /// The time from which the cleaner removes its tombstones or its marker (KIP-534).
+    /// The time from which the cleaner may remove the batch's tombstones or marker (KIP-534). `None` until the cleaner
+    /// sets it.
     pub fn delete_horizon(&self) -> Option<Timestamp> {
         self.extras.as_ref()?.delete_horizon
     }
 
-    /// The batch's compression.
+    #[allow(missing_docs)] // A plain getter.
     pub fn codec(&self) -> Codec {
         self.codec
     }
 
-    /// The batch's format, for the parts of a batch that is split. Kafka resets its estimate for them.
+    /// The batch's format, used for the parts when the batch is split. As in Kafka, the compression estimate is reset.
     pub fn format(&self) -> BatchFormat {
         BatchFormat {
             codec: self.codec,
@@ -250,7 +252,7 @@ impl Batch {
         }
     }
 
-    /// A copy with another compression.
+    /// Returns a clone of the batch, compressed with `codec`.
     pub(super) fn recompressed(&self, codec: Codec) -> Rc<Self> {
         let size_bytes = codec.bytes_of_records(self.content, self.plain_bytes, self.records.len());
         let same = self.clone();
@@ -261,7 +263,7 @@ impl Batch {
         })
     }
 
-    /// A copy whose records all have the time of the append.
+    /// Returns a clone of the batch whose records all have `now` as their `LogAppendTime`.
     pub(super) fn appended_at(&self, now: Timestamp) -> Rc<Self> {
         let mut batch = self.clone();
         let extras = batch.extras.get_or_insert_default();
@@ -269,8 +271,9 @@ impl Batch {
         Rc::new(batch)
     }
 
-    /// A copy with only the records at these places (`MemoryRecords.buildRetainedRecordsInto`). Timestamps are stored
-    /// relative to the delete horizon, so a batch can grow by it.
+    /// Returns the batch after compaction, with only the records at these indexes
+    /// (`MemoryRecords.buildRetainedRecordsInto`). Timestamps are stored relative to the delete horizon, so setting one
+    /// can make the batch larger.
     pub(super) fn cleaned(
         &self,
         places: &[usize],
@@ -293,6 +296,7 @@ impl Batch {
         let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first)) / 1000;
         let mut plain_bytes = RECORD_BATCH_OVERHEAD;
         if has_marker {
+            // The key of a marker has 4 bytes, and its value 6.
             plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
         }
         for &index in places {
@@ -320,8 +324,8 @@ impl Batch {
         })
     }
 
-    /// A copy with another sequence number, for an idempotent producer that has bumped
-    /// its epoch (`MemoryRecordsBuilder.reopenAndRewriteProducerState`).
+    /// Returns a clone of the batch with another sequence number, for an idempotent producer that has bumped its epoch
+    /// (`MemoryRecordsBuilder.reopenAndRewriteProducerState`).
     pub(crate) fn renumbered(&self, sequence: Option<BatchSequence>) -> Rc<Batch> {
         let same = self.clone();
         Rc::new(Batch { sequence, ..same })
@@ -333,7 +337,7 @@ impl Batch {
         self.size_bytes
     }
 
-    /// Size without compression.
+    /// The batch's uncompressed size.
     pub fn plain_bytes(&self) -> u32 {
         self.plain_bytes
     }

@@ -16,9 +16,9 @@ use std::rc::Rc;
 pub struct BatchFormat {
     /// `compression.type`.
     pub codec: Codec,
-    /// What the values look like.
+    /// The kind of data in the values, which decides how well they compress.
     pub content: Content,
-    /// How well the producer expects them to compress.
+    /// The producer's estimate of the compression ratio.
     pub estimate: CompressionEstimate,
     /// Whether the batches belong to transactions.
     pub is_transactional: bool,
@@ -32,7 +32,7 @@ pub struct BatchBuilder {
     records: Vec<Record>,
     extras: Option<Box<Extras>>,
     format: BatchFormat,
-    /// Without compression.
+    /// The uncompressed size of the batch so far.
     size_bytes: u32,
     batch_size: u32,
     write_limit: u32,
@@ -67,7 +67,7 @@ impl BatchBuilder {
         self
     }
 
-    /// By how many bytes the record makes the batch larger.
+    /// Returns the number of bytes that the record adds to the batch.
     #[inline(always)]
     fn record_size(&self, record: &Record, header_bytes: u32, delta_us: i64, dictionary: &Dictionary) -> u32 {
         record_bytes(
@@ -118,8 +118,8 @@ impl BatchBuilder {
         true
     }
 
-    /// Like [`BatchBuilder::try_add_with`], but the size of the headers is given. Inlined, for the caller that runs
-    /// once per record.
+    /// Like [`BatchBuilder::try_add_with`], but takes only the size of the headers and does not store them. Inlined,
+    /// because its caller runs once per record.
     #[inline(always)]
     pub(crate) fn try_add_sized(
         &mut self,
@@ -207,7 +207,7 @@ impl BatchBuilder {
             sequence,
             base_timestamp_us: self.base_timestamp_us,
             max_timestamp_us: self.max_timestamp_us,
-            // A copy: shrinking the list in place would leave many small holes in the heap.
+            // Copies the records, because shrinking the list in place would fragment the heap.
             records: Records::Plain(self.records.as_slice().into()),
             offsets: self.count(),
             size_bytes: self.compressed_bytes(),

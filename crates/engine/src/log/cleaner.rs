@@ -10,19 +10,19 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct Cleanable {
     /// Below this offset each key has at most one record.
     pub first_dirty: Offset,
-    /// The base of the first segment that must stay as it is: the active one, one with an open transaction, or one that
-    /// is younger than `min.compaction.lag.ms`.
+    /// The base offset of the first segment that must not be compacted: the active one, one with an open transaction,
+    /// or one that is younger than `min.compaction.lag.ms`.
     pub first_uncleanable: Offset,
     /// Size of the segments before the first dirty offset.
     pub clean_bytes: u64,
-    /// Size of the segments from there to the first uncleanable one.
+    /// The size of the segments from the first dirty offset up to the first uncleanable segment.
     pub dirty_bytes: u64,
-    /// Whether the cleaner starts: by `min.cleanable.dirty.ratio`, or by `max.compaction.lag.ms`.
+    /// Whether compaction is due, by `min.cleanable.dirty.ratio` or by `max.compaction.lag.ms`.
     pub is_due: bool,
 }
 
 impl Cleanable {
-    /// The dirty share, in thousandths.
+    /// The dirty ratio (dirty bytes over clean and dirty bytes), in thousandths.
     pub fn dirty_permille(&self) -> u64 {
         (self.dirty_bytes * 1_000)
             .checked_div(self.clean_bytes + self.dirty_bytes)
@@ -30,11 +30,12 @@ impl Cleanable {
     }
 }
 
-/// A record that the cleaner has removed: its batch before the pass, and its place there.
+/// A record that the cleaner has removed: its batch before compaction, and its index in that batch.
 pub(crate) type RemovedRecord<'a> = (&'a Batch, usize);
 
 impl Log {
-    /// `LogCleanerManager.cleanableOffsets` and `grabFilthiestCompactedLog`.
+    /// Returns the range that the cleaner may compact, and whether compaction is due
+    /// (`LogCleanerManager.cleanableOffsets`, `grabFilthiestCompactedLog`).
     pub fn cleanable(&self, high_watermark: Offset, now: Timestamp) -> Cleanable {
         let config = &self.config;
         let first_dirty = self.first_dirty();
@@ -66,13 +67,13 @@ impl Log {
         }
     }
 
-    /// The offset up to which the cleaner has come.
+    /// The first offset that has not been compacted, at least the log start offset.
     pub fn first_dirty(&self) -> Offset {
         self.cleaned_to.max(self.start)
     }
 
-    /// Makes one pass over everything before the first uncleanable segment (`Cleaner.doClean`), and calls `removed` for
-    /// each record that goes. Offsets stay the same, so gaps remain.
+    /// Compacts everything before the first uncleanable segment (`Cleaner.doClean`), and calls `removed` for each
+    /// record that it removes. Offsets stay the same, so gaps remain.
     pub fn clean(
         &mut self,
         cleanable: &Cleanable,
@@ -80,7 +81,7 @@ impl Log {
         dictionary: &Dictionary,
         removed: &mut dyn FnMut(RemovedRecord),
     ) {
-        // With nothing dirty Kafka's map of offsets is empty, so the pass ends at 0, and so does the checkpoint.
+        // With nothing dirty, Kafka's offset map is empty, so the pass ends at offset 0, and so does the checkpoint.
         let has_dirty = cleanable.first_dirty < cleanable.first_uncleanable;
         let end = if has_dirty { cleanable.first_uncleanable } else { 0 };
         let mut pass = Pass {
@@ -139,8 +140,8 @@ impl Log {
         latest
     }
 
-    /// The last of the segments that become one: as many as fit, by their sizes before the pass
-    /// (`Cleaner.groupSegmentsBySize`).
+    /// Returns the index of the last segment to merge with `first`. A group has as many segments as fit into one, by
+    /// their sizes before compaction (`Cleaner.groupSegmentsBySize`).
     fn last_of_group(&self, first: usize, end: usize) -> usize {
         let limits = [
             self.config.segment_size(),
@@ -162,7 +163,7 @@ impl Log {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Text(KeyId),
-    /// A real key that the dictionary does not have.
+    /// The hash of a real client's key that the dictionary does not have.
     Hash(u64),
     Coordinator(CoordinatorKey),
 }
@@ -193,8 +194,9 @@ struct Pass<'a> {
 }
 
 impl Pass<'_> {
-    /// What is left of a batch (`Cleaner.cleanInto`, `MemoryRecords.filterTo`). A tombstone, or a marker without
-    /// records, needs two passes: the first sets the batch's delete horizon, and a later one removes it (KIP-534).
+    /// Compacts one batch and returns what is left of it, if anything (`Cleaner.cleanInto`, `MemoryRecords.filterTo`).
+    /// Removing a tombstone, or a marker without records, takes two passes: the first sets the batch's delete horizon,
+    /// and a later one removes it (KIP-534).
     fn filter(&mut self, entry: &LogEntry, removed: &mut dyn FnMut(RemovedRecord)) -> Option<LogEntry> {
         let batch = &*entry.batch;
         let can_discard = self.transactions.can_discard(entry);
@@ -238,8 +240,8 @@ impl Pass<'_> {
         !is_replaced(&key) && !wider.into_iter().any(|key| is_replaced(&Key::Coordinator(key)))
     }
 
-    /// Whether a batch stays without its records. The last one of a producer has its sequence number or its epoch, and
-    /// the last one of the pass shows readers where the log continues.
+    /// Whether an emptied batch is kept as a header. A producer's last batch preserves its sequence number or epoch,
+    /// and the last batch of the pass shows readers where the log continues.
     fn keeps_header(&self, entry: &LogEntry) -> bool {
         let is_last_of_producer = entry.batch.sequence.is_some_and(|sequence| {
             let state = self.log.producers.get(sequence.producer_id);
@@ -252,7 +254,7 @@ impl Pass<'_> {
     }
 }
 
-/// Follows the transactions during a pass (`CleanedTransactionMetadata`).
+/// Tracks the transactions during a pass of the cleaner (`CleanedTransactionMetadata`).
 struct Transactions<'a> {
     aborted: &'a [AbortedTransaction],
     /// The producers that have had a batch since their last marker.

@@ -1,4 +1,5 @@
-//! What compression saves and costs. The simulation has no bytes to compress, so it looks both up in measurements.
+//! The space that compression saves and the CPU time that it costs. The simulation has no bytes to compress, so both
+//! come from measurements.
 
 use super::size::RECORD_BATCH_OVERHEAD;
 use partitura_format::table;
@@ -11,13 +12,13 @@ table! {
         /// No compression.
         #[default]
         None = "none",
-        /// Small, but slow.
+        /// gzip: compresses well, but is slow.
         Gzip = "gzip",
-        /// Fast, but larger.
+        /// Snappy: fast, but compresses less than gzip.
         Snappy = "snappy",
-        /// Fast, but larger.
+        /// LZ4: fast, but compresses less than gzip.
         Lz4 = "lz4",
-        /// As small as gzip, and faster.
+        /// Zstandard: compresses as well as gzip, and is faster.
         Zstd = "zstd",
     }
 }
@@ -41,7 +42,8 @@ table! {
 }
 
 impl Content {
-    /// Batches that the Java client 4.4.0 has built, ascending: their sizes in bytes, in the order of [`Codec`].
+    /// The measured sizes in bytes of batches built by the Java client 4.4.0: one row per batch, ascending, and one
+    /// column per [`Codec`].
     #[rustfmt::skip]
     fn measured(self) -> &'static [[u32; 5]] {
         match self {
@@ -78,8 +80,8 @@ impl Content {
 }
 
 impl Codec {
-    /// The size of a batch that has `plain_bytes` without compression. Between two measured batches it lies on the line
-    /// between them; beyond the largest, on the line of the last two.
+    /// Returns the compressed size of a batch whose uncompressed size is `plain_bytes`. Interpolates linearly between
+    /// the measured batches, and extrapolates from the last two beyond the largest.
     pub fn batch_bytes(self, content: Content, plain_bytes: u32) -> u32 {
         if self == Self::None {
             return plain_bytes;
@@ -97,12 +99,13 @@ impl Codec {
         u32::try_from(from.1 + more).unwrap_or(u32::MAX)
     }
 
-    /// Like [`Codec::batch_bytes`], for a batch with that many records. A repeated letter costs its bytes mostly for
-    /// each record, so a value that is longer than the measured ones adds far less than further records would.
+    /// Like [`Codec::batch_bytes`], but also considers the number of records. With a repeated letter as content, the
+    /// compressed size is mostly overhead per record, so longer values add far less than further records would.
     pub(super) fn bytes_of_records(self, content: Content, plain_bytes: u32, records: usize) -> u32 {
         /// The size of a measured record with a repeated letter.
         const RECORD_BYTES: u64 = 512;
-        /// What the Java client 4.4.0 makes of two million further letters in one value, in the order of [`Codec`].
+        /// The bytes that two million further repeated letters in one value add to a batch, for each [`Codec`].
+        /// Measured with the Java client 4.4.0.
         const LONG_VALUE: [u64; 5] = [2_000_000, 1_952, 94_282, 8_265, 73];
         if content != Content::Repeated {
             return self.batch_bytes(content, plain_bytes);
@@ -113,8 +116,8 @@ impl Codec {
             + (beyond * LONG_VALUE[self as usize] / LONG_VALUE[0]) as u32
     }
 
-    /// The processor time that compression adds, in nanoseconds: for each batch, and for each byte in it. Measured with
-    /// the Java client 4.4.0 on one core, for batches of 1 and of 132 small JSON events, and rounded.
+    /// The CPU time of compression in nanoseconds, as (per batch, per byte). Measured with the Java client 4.4.0 on one
+    /// core, for batches of 1 and of 132 small JSON events, and rounded.
     pub(crate) fn cost_ns(self) -> (u64, u64) {
         match self {
             Self::None => (0, 0),
@@ -126,8 +129,8 @@ impl Codec {
     }
 }
 
-/// A producer's guess of how well its records compress (`CompressionRatioEstimator`). It begins with "not at all" and
-/// improves slowly, so the first batches are far smaller than `batch.size`.
+/// A producer's estimate of its compression ratio (`CompressionRatioEstimator`). The estimate starts at no compression
+/// and improves slowly, so the first batches are far smaller than `batch.size`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CompressionEstimate {
     permille: u32,
@@ -146,7 +149,8 @@ impl CompressionEstimate {
         u32::try_from(u64::from(bytes) * 100_000 / (u64::from(self.permille) * 105)).unwrap_or(u32::MAX)
     }
 
-    /// Learns from a finished batch: by 0.5 % if it is smaller than expected, and by at least 5 % if it is larger.
+    /// Updates the estimated ratio from a finished batch: down by at most 0.5 % if the batch is smaller than expected,
+    /// and up by at least 5 % if it is larger.
     pub fn update(&mut self, plain_bytes: u32, compressed_bytes: u32) {
         let records = |bytes: u32| u64::from(bytes.saturating_sub(RECORD_BATCH_OVERHEAD)).max(1);
         let seen = (records(compressed_bytes) * 1_000 / records(plain_bytes)).clamp(1, 10_000) as u32;

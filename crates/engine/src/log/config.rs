@@ -115,7 +115,7 @@ config! {
     }
 }
 
-/// `cleanup.policy`. With neither part, a log keeps everything.
+/// A topic's `cleanup.policy`. With neither `compact` nor `delete`, a log keeps everything.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct CleanupPolicy {
     /// Whether only the last record of each key stays.
@@ -125,18 +125,18 @@ pub struct CleanupPolicy {
 }
 
 impl CleanupPolicy {
-    /// `delete`.
+    /// `cleanup.policy=delete`: retention only.
     pub const DELETE: Self = Self {
         compact: false,
         delete: true,
     };
-    /// `compact`.
+    /// `cleanup.policy=compact`: compaction only.
     pub const COMPACT: Self = Self {
         compact: true,
         delete: false,
     };
 
-    /// The value of the setting.
+    /// The policy as a value of `cleanup.policy`, such as `compact,delete`.
     pub fn as_str(self) -> &'static str {
         match (self.compact, self.delete) {
             (true, true) => "compact,delete",
@@ -147,7 +147,7 @@ impl CleanupPolicy {
     }
 }
 
-/// A limit of time in µs, which is written in milliseconds; `None` (-1) for no limit.
+/// A time limit, held in µs but configured in milliseconds; `None` (-1) for no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct MaxMillis(pub Option<Micros>);
 
@@ -159,7 +159,7 @@ pub struct MaxBytes(pub Option<u64>);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MaxRecords(pub Option<u64>);
 
-/// A share from 0 to 1, in thousandths.
+/// A ratio from 0 to 1, in thousandths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Ratio(pub u16);
 
@@ -178,7 +178,7 @@ impl LogConfig {
         lag.map_or(self.segment_us, |lag| lag.min(self.segment_us))
     }
 
-    /// Whether the two lags of compaction contradict each other (`LogConfig.validateValues`).
+    /// Whether `min.compaction.lag.ms` exceeds `max.compaction.lag.ms` (`LogConfig.validateValues`).
     pub(crate) fn has_conflicting_lags(&self) -> bool {
         self.max_compaction_lag
             .0

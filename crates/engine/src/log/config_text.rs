@@ -1,4 +1,4 @@
-//! The settings of a topic's logs as the texts that `kafka-configs` takes and shows.
+//! A topic's log settings as the strings that `kafka-configs` takes and shows.
 
 use super::{CleanupPolicy, Codec, LogConfig, MaxBytes, MaxMillis, MaxRecords, Ratio};
 use crate::base::Micros;
@@ -82,8 +82,8 @@ impl LogConfig {
         found.map(|(_, value)| value)
     }
 
-    /// Sets a value that Kafka accepts, or with `None` the default. Ignores settings that are not simulated. A number
-    /// beyond what is simulated counts as the nearest one.
+    /// Sets a setting from a string that Kafka accepts, or resets it to its default if `value` is `None`. Ignores
+    /// settings that are not simulated. Numbers are clamped to the simulated range.
     pub fn set_text(&mut self, name: &str, value: Option<&str>) {
         let Some(default) = Self::default().text(name) else {
             return;

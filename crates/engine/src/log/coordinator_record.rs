@@ -1,7 +1,8 @@
 //! The contents of the records in `__consumer_offsets` and `__transaction_state`.
 //!
-//! A [`Record`](super::Record) has no space for them, and nodes cannot add texts to the dictionary. So a batch of the
-//! group coordinator carries the contents beside its records. The next coordinator learns everything from them.
+//! A [`Record`](super::Record) has no space for such contents, and nodes cannot add strings to the dictionary. So a
+//! batch of the group coordinator carries the contents beside its records. The next coordinator loads its whole state
+//! from them.
 
 use super::TransactionMetadata;
 use crate::base::{
@@ -12,12 +13,12 @@ use std::sync::Arc;
 
 /// The content of one record of a coordinator (`GroupCoordinatorRecordHelpers`, `TransactionLog`).
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum CoordinatorRecord {
     /// `OffsetCommitKey` and `OffsetCommitValue`: a committed offset.
     Offset {
-        /// The group.
         group: GroupId,
-        /// The partition that the group reads.
+        /// The partition that the offset is committed for.
         partition: PartitionId,
         /// The next offset to read, with its leader epoch.
         offset: OffsetAndMetadata,
@@ -28,30 +29,24 @@ pub enum CoordinatorRecord {
     Metadata(GroupMetadata),
     /// A record of a consumer group (KIP-848).
     Consumer {
-        /// The group.
         group: GroupId,
-        /// The content.
         record: ConsumerGroupRecord,
     },
     /// `OffsetCommitKey` without a value: deletes a committed offset.
     OffsetTombstone {
-        /// The group.
         group: GroupId,
-        /// The partition of the offset.
+        /// The partition whose committed offset is deleted.
         partition: PartitionId,
     },
-    /// `TransactionLogKey` and `TransactionLogValue`.
+    /// `TransactionLogKey` and `TransactionLogValue`: the state of a transactional id.
     Transaction {
         /// The transactional id.
         id: Arc<str>,
         /// The transactional id's state; `None` deletes the id.
         metadata: Option<TransactionMetadata>,
     },
-    /// The group's other keys without values: deletes the group.
-    GroupTombstone {
-        /// The group.
-        group: GroupId,
-    },
+    /// Deletes a group. Stands for the tombstones of all its keys except those of committed offsets.
+    GroupTombstone { group: GroupId },
 }
 
 /// The key of a [`CoordinatorRecord`], for compaction.
@@ -72,8 +67,8 @@ enum Part {
 }
 
 impl CoordinatorKey {
-    /// The keys whose records replace this one, too. One record here stands for the several tombstones with which Kafka
-    /// removes a member or a group.
+    /// Returns the keys of the whole member or group, whose records also supersede this key in compaction. One such
+    /// record stands for the several tombstones with which Kafka removes a member or a group.
     pub(super) fn wider(&self) -> Vec<Self> {
         let whole = |member| Self {
             id: self.id.clone(),
@@ -111,7 +106,7 @@ impl CoordinatorRecord {
         }
     }
 
-    /// Whether its value is null.
+    /// Whether the record's value is null.
     pub fn is_tombstone(&self) -> bool {
         matches!(
             self,
@@ -128,8 +123,9 @@ impl CoordinatorRecord {
 
 /// A record of a consumer group. Later records replace earlier ones with the same key.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum ConsumerGroupRecord {
-    /// `ConsumerGroupMetadataValue`.
+    /// `ConsumerGroupMetadataValue`: the group epoch and the subscribed topics.
     Epoch {
         /// The group epoch.
         epoch: i32,
@@ -138,13 +134,12 @@ pub enum ConsumerGroupRecord {
     },
     /// `ConsumerGroupMemberMetadataValue`: a member and its subscription.
     Member {
-        /// The member id.
         member: MemberId,
         /// The member's node, instead of Kafka's client id and host.
         node: NodeId,
         /// `group.instance.id`.
         instance_id: Option<Arc<str>>,
-        /// `max.poll.interval.ms`.
+        /// The member's `max.poll.interval.ms`.
         rebalance_timeout_us: Micros,
         /// The subscribed topics.
         subscription: Arc<[TopicId]>,
@@ -155,19 +150,17 @@ pub enum ConsumerGroupRecord {
     TargetEpoch {
         /// The group epoch that the target was computed for.
         epoch: i32,
-        /// Time of the computation.
+        /// The time at which the target assignment was computed.
         at_us: Micros,
     },
     /// `ConsumerGroupTargetAssignmentMemberValue`: a member's target assignment.
     Target {
-        /// The member id.
         member: MemberId,
         /// The partitions that the member should get.
         partitions: Arc<[PartitionId]>,
     },
     /// `ConsumerGroupCurrentMemberAssignmentValue`: a member's current assignment.
     Current {
-        /// The member id.
         member: MemberId,
         /// The member epoch.
         epoch: i32,
@@ -181,20 +174,16 @@ pub enum ConsumerGroupRecord {
         pending_revocation: Box<[PartitionId]>,
     },
     /// A tombstone: deletes the member.
-    Removed {
-        /// The member id.
-        member: MemberId,
-    },
+    Removed { member: MemberId },
 }
 
-/// A classic group. Stored when its members get their assignment, and when it becomes empty.
+/// The stored metadata of a classic group. Written when its members get their assignment, and when it becomes empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupMetadata {
     /// The `group.id`.
     pub group: GroupId,
-    /// The generation.
     pub generation: u32,
-    /// The protocol type of its members.
+    /// The protocol type of the group's members.
     pub protocol_type: Arc<str>,
     /// The assignor of the generation.
     pub protocol: Option<Arc<str>>,
@@ -207,7 +196,6 @@ pub struct GroupMetadata {
 /// A member in [`GroupMetadata`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MemberMetadata {
-    /// The member id.
     pub id: MemberId,
     /// The `group.instance.id` of a static member.
     pub instance: Option<InstanceId>,

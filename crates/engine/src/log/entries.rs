@@ -4,7 +4,7 @@ use super::LogEntry;
 use crate::base::Offset;
 use std::rc::Rc;
 
-/// Entries per chunk. Only the last chunk is ever copied.
+/// The number of entries per chunk. A clone of the log copies only the last chunk.
 const CHUNK: usize = 256;
 
 /// Batches with ascending offsets. No chunk is empty.
@@ -13,7 +13,8 @@ pub(super) struct Entries {
     chunks: Vec<Rc<Vec<LogEntry>>>,
 }
 
-/// Copies the last chunk at once, and not at the next append, so that a keyframe can be weighed when it is made.
+/// Copies the last chunk at once, and not at the next append, so that a keyframe's memory can be measured when it is
+/// made.
 impl Clone for Entries {
     fn clone(&self) -> Self {
         let mut chunks = self.chunks.clone();
@@ -62,7 +63,8 @@ impl Entries {
 
     /// The batches that end after `offset`.
     pub(super) fn from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
-        // Readers are mostly near the end. Offsets are compared by the first of each batch: its length is elsewhere.
+        // Most reads are near the end. The search compares only base offsets, because a batch's length is behind a
+        // pointer.
         let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
         let index = self.chunks.iter().rposition(begins_before).unwrap_or(0);
         let (first, later) = match self.chunks[index..].split_first() {

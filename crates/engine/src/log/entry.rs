@@ -1,4 +1,4 @@
-//! A batch with its place in a log. Only this file computes the offsets of records.
+//! A batch with its offset in a log. Only this file computes the offsets of records.
 
 use super::{Batch, Record};
 use crate::base::{LeaderEpoch, Offset};
@@ -6,12 +6,12 @@ use std::rc::Rc;
 
 /// A batch in a log. The leader sets offset and epoch, and followers copy them.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct LogEntry {
     /// The first offset of the batch. Compaction may have removed the record there.
     pub base_offset: Offset,
-    /// The epoch of the leader that appended it.
+    /// The epoch of the leader that appended the batch.
     pub leader_epoch: LeaderEpoch,
-    /// The batch.
     pub batch: Rc<Batch>,
 }
 
@@ -28,21 +28,21 @@ impl LogEntry {
         self.base_offset + u64::from(self.batch.offset_delta(index))
     }
 
-    /// The place of the first record at or after an offset; the number of records if there is none.
+    /// Returns the index of the first record at or after `offset`, or the number of records if there is none.
     #[inline]
     pub fn place_of(&self, offset: Offset) -> usize {
         let delta = u32::try_from(offset.saturating_sub(self.base_offset)).unwrap_or(u32::MAX);
         self.batch.place_of(delta)
     }
 
-    /// The record at an offset, with its index.
+    /// Returns the index and the record at `offset`. `None` if the offset is outside the batch, or has no record.
     pub fn record_at(&self, offset: Offset) -> Option<(usize, &Record)> {
         let index = self.place_of(offset);
         let record = self.batch.records().get(index)?;
         (self.offset_at(index) == offset).then_some((index, record))
     }
 
-    /// The number of records from a place on whose offsets follow each other without a gap.
+    /// Returns the number of records with consecutive offsets, starting at `index`.
     #[inline]
     pub(crate) fn stretch_from(&self, index: usize) -> usize {
         let records = self.batch.len() as usize;
@@ -63,7 +63,7 @@ impl LogEntry {
         })
     }
 
-    /// The records with their offsets. A marker is no record.
+    /// The batch's records with their offsets. Empty for a transaction marker.
     pub fn records(&self) -> impl Iterator<Item = (Offset, &Record)> {
         let places = self.batch.records().iter().enumerate();
         places.map(|(index, record)| (self.offset_at(index), record))

@@ -10,26 +10,26 @@ use std::fmt::Write as _;
 use std::rc::Rc;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed, xxh3_128};
 
-/// Names the bytes of a batch. The engine only hands it back.
+/// An opaque handle to the bytes of a real client's batch, which are stored outside the engine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PayloadId(pub u64);
 
 /// A batch of a real client, without its values and headers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ExternalBatch {
-    /// The batch's bytes.
+    /// The handle to the batch's bytes.
     pub payload: PayloadId,
-    /// The numbers of an idempotent producer.
+    /// The producer id, epoch and first sequence number. `None` if the producer is not idempotent.
     pub sequence: Option<BatchSequence>,
-    /// Whether it belongs to a transaction.
+    /// Whether the batch belongs to a transaction.
     pub is_transactional: bool,
-    /// The batch's compression.
     pub codec: Codec,
     /// The batch's size as it was sent, in bytes.
     pub size_bytes: u32,
     /// The batch's size without compression.
     pub plain_bytes: u32,
-    /// The time that its records count from, in ms since 1970.
+    /// The base for the records' timestamp deltas, in ms since 1970.
     pub base_timestamp_ms: i64,
     /// The records, in order. There is at least one.
     pub records: Vec<ExternalRecord>,
@@ -39,7 +39,7 @@ pub struct ExternalBatch {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExternalRecord {
     key: Option<ExternalKey>,
-    /// `None` for a tombstone.
+    /// The size of the value, or `None` for a tombstone.
     value_bytes: Option<u32>,
     timestamp_delta_ms: i64,
     /// A hash of key, value and headers.
@@ -67,20 +67,21 @@ impl ExternalRecord {
     }
 }
 
-/// The key of a real record.
+/// The key of a real client's record.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ExternalKey {
-    /// Different keys have different texts.
+    /// A printable form of the key. Different keys have different texts.
     pub(crate) text: Box<str>,
     pub(crate) bytes: u32,
     pub(crate) murmur2: i32,
 }
 
 impl ExternalKey {
-    /// A longer key is shown by its start, its end and its hash. Keys with a schema differ only at the end.
+    /// The longest key that is shown in full. A longer key is shown as its start, its end and its hash, because keys
+    /// with a schema differ only at the end.
     const LONGEST_BYTES: usize = 100;
 
-    /// A key that is no plain text is written in hexadecimal, behind `0x`.
+    /// Converts the bytes of a key. A key that is not plain text is shown in hexadecimal, with the prefix `0x`.
     fn new(key: &[u8]) -> Self {
         let is_plain = |text: &&str| !text.starts_with("0x") && !text.contains(char::is_control);
         let plain = str::from_utf8(key).ok().filter(is_plain);
@@ -114,15 +115,15 @@ fn length(bytes: &[u8]) -> u32 {
 /// The data that a [`Batch`] keeps of a real client's batch. The records are listed in their order before compaction.
 #[derive(Debug)]
 pub struct Payload {
-    /// The batch's bytes.
+    /// The handle to the batch's bytes.
     pub id: PayloadId,
-    /// Tells the batch from all others, except from its retries by an idempotent producer.
+    /// A hash that identifies the batch. The retries of an idempotent producer have the same digest.
     pub(crate) digest: u64,
-    /// Whether it came with `acks=0`.
+    /// Whether the batch was sent with `acks=0`.
     pub(crate) is_unacknowledged: bool,
-    /// The hashes of the keys for which the dictionary had no room, and 0 for the others. Empty if it had room for all.
-    /// Kafka's cleaner knows keys only by such a hash, too (`SkimpyOffsetMap`). Two of five million keys have the same
-    /// 64 bits in less than one of a million runs.
+    /// For each record, the hash of its key if the dictionary had no capacity for that key, and otherwise 0. Empty if
+    /// all keys are in the dictionary. Kafka's cleaner also knows keys only by a hash (`SkimpyOffsetMap`). With five
+    /// million keys, the 64 bits collide in fewer than one in a million runs.
     other_keys: Box<[u64]>,
 }
 
@@ -134,15 +135,15 @@ impl Payload {
     }
 }
 
-/// The names that a world gives a real record.
+/// The subject and sequence number by which the simulation identifies a real client's record.
 pub(crate) struct RecordIdentity {
-    /// The record's key, or what stands for a key that the dictionary lacks, or for none.
+    /// The record's key, or a placeholder if it has no key or the dictionary lacks that key.
     pub(crate) subject: KeyId,
     pub(crate) sequence: u32,
     pub(crate) is_other_key: bool,
 }
 
-/// How a real batch has arrived.
+/// The circumstances in which a real client's batch arrived: the client, the time, and whether it used `acks=0`.
 #[derive(Clone, Copy)]
 pub(crate) struct Arrival {
     pub(crate) client: NodeId,
@@ -153,7 +154,8 @@ pub(crate) struct Arrival {
 }
 
 impl ExternalBatch {
-    /// The batch as brokers know it.
+    /// Converts the real client's batch to the `Batch` that brokers store. `identify` gives each record its subject and
+    /// sequence number.
     pub(crate) fn to_batch(
         &self,
         arrival: Arrival,
@@ -211,7 +213,8 @@ impl ExternalBatch {
         self.records.iter().map(|record| record.fingerprint).collect()
     }
 
-    /// A broker knows a retry only by its numbers, so only they count. Its timestamps may be new.
+    /// Returns a hash that identifies the batch. A broker recognises a retry only by its producer id, epoch and
+    /// sequence numbers, so only these are hashed: the timestamps of a retry may be new.
     fn digest(&self) -> u64 {
         let Some(sequence) = self.sequence else {
             return self.payload.0;
@@ -225,7 +228,8 @@ impl ExternalBatch {
         xxh3_64(numbers.map(u64::to_le_bytes).as_flattened())
     }
 
-    /// A record without a timestamp counts as written now. Kafka goes by the time of its file then.
+    /// Returns the timestamp of each record. A record without one gets the time of arrival, where Kafka would use the
+    /// time of the segment file.
     fn timestamps(&self, arrival: Arrival) -> Vec<Timestamp> {
         let timestamp = |record: &ExternalRecord| match self.base_timestamp_ms.saturating_add(record.timestamp_delta_ms)
         {
@@ -236,8 +240,8 @@ impl ExternalBatch {
     }
 }
 
-/// The earliest and the latest timestamp, if they can be times of `send()` in this run. That is usual, and then the
-/// records need no room for timestamps of their own.
+/// Returns the earliest and the latest timestamp, if all could be `send()` times of this run. In that usual case, the
+/// batch needs no separate list of timestamps.
 fn times_of_sending(timestamps: &[Timestamp], now: Micros) -> Option<(Micros, Micros)> {
     let first = Micros::try_from(*timestamps.iter().min()?).ok()?;
     let last = timestamps.iter().max()?.cast_unsigned();

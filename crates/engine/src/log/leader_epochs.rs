@@ -24,12 +24,13 @@ impl LeaderEpochs {
         &self.starts
     }
 
-    /// The last epoch.
+    /// The latest leader epoch, or `None` if the log has none.
     pub fn latest(&self) -> Option<LeaderEpoch> {
         self.starts.last().map(|(epoch, _)| *epoch)
     }
 
-    /// The epoch of the record at an offset; the first one for an offset before the start (`epochForOffset`).
+    /// Returns the leader epoch of the record at `offset`, or the first epoch for an offset before the log start
+    /// (`epochForOffset`). `None` if there are no epochs.
     pub(crate) fn at(&self, offset: Offset) -> Option<LeaderEpoch> {
         let after = self.starts.partition_point(|(_, began)| *began <= offset);
         self.starts.get(after.max(1) - 1).map(|(epoch, _)| *epoch)
@@ -72,9 +73,9 @@ impl LeaderEpochs {
         }
     }
 
-    /// Where an epoch ends in a log that ends at `log_end` (`endOffsetFor`): at the start of the next epoch, or at the
-    /// log end for the latest one. For an unknown epoch, returns the largest known one before it. Below all known
-    /// epochs, returns the epoch itself with the start of the first one; above all, `None`.
+    /// Returns the end of `epoch` in a log that ends at `log_end` (`endOffsetFor`): the start of the next epoch, or the
+    /// log end for the latest one. An unknown epoch is replaced by the largest known one before it. An epoch below all
+    /// known ones ends at the start of the first. `None` for an epoch above all known ones.
     pub fn end_offset_for(&self, epoch: LeaderEpoch, log_end: Offset) -> Option<EpochEnd> {
         if self.latest() == Some(epoch) {
             return Some(EpochEnd {

@@ -1,22 +1,22 @@
 //! Which part of a log is on the disk, and which only in the page cache of its machine.
 //!
 //! An append writes to the page cache. The records reach the disk when Kafka flushes the log (fsync), or when the
-//! operating system writes them back. Kafka knows only of the first.
+//! operating system writes them back. Kafka knows only of its own flushes.
 
 use super::Log;
 use crate::base::{Micros, Offset};
 
-/// How far a log has reached the disk.
+/// Tracks which offsets of a log are on the disk, and which only in the page cache.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct PageCache {
     /// Kafka has flushed the offsets before this one (`LocalLog.recoveryPoint`).
     recovery_point: Offset,
     /// The offsets before this one are on the disk, by a flush or by an earlier write-back.
     written: Offset,
-    /// When the operating system writes back all records that are in the log then; [`NEVER`] while none waits for it.
-    /// A time instead of a timer, because nothing in a run notices a write-back.
+    /// The time of the operating system's next write-back, which covers the whole log; [`NEVER`] if nothing is dirty.
+    /// Not a timer, because nothing in a run reacts to a write-back.
     write_back_us: Micros,
-    /// `LocalLog.lastFlushTime`. Only the flusher needs it.
+    /// The time of the last flush (`LocalLog.lastFlushTime`). Only the flusher needs it.
     flushed_us: Micros,
 }
 
@@ -33,12 +33,12 @@ impl PageCache {
         }
     }
 
-    /// Everything before `end`, the end of the log, is on the disk.
+    /// Marks everything before `end`, the log end offset, as flushed to the disk.
     pub(super) fn flush(&mut self, end: Offset) {
         (self.recovery_point, self.written, self.write_back_us) = (end, end, NEVER);
     }
 
-    /// The log now ends at `end`.
+    /// Handles a truncation of the log to the end offset `end`.
     pub(super) fn truncate(&mut self, end: Offset) {
         self.recovery_point = self.recovery_point.min(end);
         self.written = self.written.min(end);
@@ -46,7 +46,8 @@ impl PageCache {
 }
 
 impl Log {
-    /// The offset from which the records are only in the page cache. A power cut loses them.
+    /// The offset up to which the log is on the disk. Later records are only in the page cache, and a power cut loses
+    /// them.
     pub fn on_disk(&self, now: Micros) -> Offset {
         if self.page_cache.write_back_us <= now {
             self.end()
@@ -55,7 +56,8 @@ impl Log {
         }
     }
 
-    /// When the operating system writes the records in the page cache to the disk; `None` if none waits for that.
+    /// The time at which the operating system writes the log's dirty pages to the disk. `None` if all records are on
+    /// the disk.
     pub fn write_back_us(&self, now: Micros) -> Option<Micros> {
         (self.on_disk(now) < self.end()).then_some(self.page_cache.write_back_us)
     }
@@ -79,8 +81,8 @@ impl Log {
         self.page_cache.flush(self.end());
     }
 
-    /// Lets `append` write to the page cache at the time `now`. `write_back_us` says when the operating system writes
-    /// back a file that is changed now for the first time.
+    /// Runs `append` as a write to the page cache at `now`, and schedules a write-back if none is pending.
+    /// `write_back_us` returns when the operating system writes back a file that becomes dirty now.
     #[inline]
     pub fn write<T>(
         &mut self,
@@ -98,9 +100,9 @@ impl Log {
         appended
     }
 
-    /// Makes the log what a broker finds after a power cut (`LogLoader.recoverLog`): it ends with the last batch on the
-    /// disk, and later leader epochs and producer snapshots are gone. If its start offset is beyond that end, it is
-    /// empty and begins there. Returns the lost records, if there are any.
+    /// Truncates the log to what a broker finds after a power cut (`LogLoader.recoverLog`): the batches on the disk,
+    /// without later leader epochs and producer snapshots. If the log start offset is beyond them, the log restarts
+    /// empty at that offset. Returns the lost records, if there are any.
     pub(crate) fn lose_page_cache(&mut self, now: Micros) -> Option<super::Removed> {
         let (start, on_disk) = (self.start, self.on_disk(now));
         let removed = self.truncate_to(on_disk);

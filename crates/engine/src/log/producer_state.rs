@@ -1,4 +1,4 @@
-//! A log's state of its producers (KIP-98). It detects duplicate batches and gaps, and follows transactions.
+//! The producer state of a log (KIP-98), which detects duplicate batches and sequence gaps, and tracks transactions.
 
 use super::{Batch, BatchSequence, CoordinatorEpoch, Marker};
 use crate::base::{ErrorCode, Micros, Offset, ProducerEpoch, ProducerId, Sequence, ShortMap};
@@ -7,7 +7,7 @@ use crate::base::{ErrorCode, Micros, Offset, ProducerEpoch, ProducerId, Sequence
 /// (`ProducerStateEntry.NUM_BATCHES_TO_RETAIN`). An idempotent producer may have as many in flight.
 pub const BATCHES_KEPT: usize = 5;
 
-/// The sequence number `by` records later; 0 follows 2147483647 (`DefaultRecordBatch.incrementSequence`).
+/// Adds `by` to a sequence number, wrapping from 2147483647 to 0 (`DefaultRecordBatch.incrementSequence`).
 pub fn sequence_after(sequence: Sequence, by: u32) -> Sequence {
     sequence.wrapping_add(by) & LARGEST
 }
@@ -22,10 +22,10 @@ pub struct ProducerStates {
     /// The first offset of each transaction that is not stable yet, ascending, with the offset of its marker if it has
     /// one (`ongoingTxns`, `unreplicatedTxns`).
     unstable: Vec<(Offset, Option<Offset>)>,
-    /// The first of these as of the last append or the last move of the high watermark. A truncation does not update
-    /// it (`UnifiedLog.firstUnstableOffsetMetadata`).
+    /// The first offset of the oldest unstable transaction, as of the last append or the last move of the high
+    /// watermark. A truncation does not update it (`UnifiedLog.firstUnstableOffsetMetadata`).
     pub(super) first_unstable: Option<Offset>,
-    /// The transaction index, ascending by marker. Bounded by the log.
+    /// The transaction index: the aborted transactions, ascending by marker offset. Bounded by the log.
     aborted: Vec<AbortedTransaction>,
     verifications: ShortMap<ProducerId, Verification>,
 }
@@ -35,9 +35,9 @@ pub struct ProducerStates {
 pub struct AbortedTransaction {
     /// The transaction's producer.
     pub producer_id: ProducerId,
-    /// The offset of its first record.
+    /// The offset of the transaction's first record.
     pub first_offset: Offset,
-    /// The offset of its marker.
+    /// The offset of the transaction's abort marker.
     pub marker_offset: Offset,
 }
 
@@ -51,33 +51,34 @@ impl AbortedTransaction {
     }
 }
 
-/// A question to the coordinator whether a transaction may write here (KIP-890, `VerificationStateEntry`). A marker
-/// ends it, so that a late answer cannot open a transaction that has ended.
+/// A pending verification with the coordinator that a transaction may write to this partition (KIP-890,
+/// `VerificationStateEntry`). A marker cancels it, so that a late response cannot open a transaction that has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Verification {
     guard: u64,
     epoch: ProducerEpoch,
-    /// Batches that wait for their answers must not overtake each other.
+    /// The lowest sequence number among the batches that wait for verification, so that they cannot overtake each
+    /// other.
     lowest_sequence: Sequence,
     supports_epoch_bump: bool,
 }
 
 /// A log's state of one producer (`ProducerStateEntry`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ProducerState {
-    /// The producer epoch.
     pub epoch: ProducerEpoch,
     /// Timestamp of the last record. The producer expires `producer.id.expiration.ms` later.
     pub last_timestamp_us: Micros,
-    /// The first offset of its open transaction.
+    /// The first offset of the producer's open transaction, if there is one.
     pub open_from: Option<Offset>,
-    /// The epoch of the coordinator that wrote its last marker.
+    /// The epoch of the coordinator that wrote the producer's last marker. `None` before the first marker.
     pub coordinator_epoch: Option<CoordinatorEpoch>,
     kept: [KeptBatch; BATCHES_KEPT],
     len: u8,
 }
 
-/// A batch that is still recognized (`BatchMetadata`).
+/// The sequence numbers and offsets of a producer's recent batch, kept to detect duplicates (`BatchMetadata`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct KeptBatch {
     /// Sequence number of the first record.
@@ -91,12 +92,12 @@ pub struct KeptBatch {
 }
 
 impl ProducerState {
-    /// The recognized batches, oldest first. None after a marker has begun a new epoch.
+    /// The recent batches kept to detect duplicates, oldest first. Empty after a marker has begun a new epoch.
     pub fn kept(&self) -> &[KeptBatch] {
         &self.kept[..usize::from(self.len)]
     }
 
-    /// The last batch.
+    /// The producer's latest batch, or `None` if it has none in the current epoch.
     pub fn last(&self) -> Option<KeptBatch> {
         self.kept().last().copied()
     }
@@ -127,7 +128,8 @@ impl ProducerState {
 }
 
 impl ProducerStates {
-    /// Checks a producer's batch. Returns `None` to append it, or the earlier copy of a duplicate.
+    /// Checks the epoch and sequence numbers of a producer's batch. Returns `None` if it may be appended, or the stored
+    /// original if it is a duplicate.
     ///
     /// A batch is a duplicate if its sequence numbers equal those of one of the last [`BATCHES_KEPT`] batches.
     /// Otherwise its first number must follow the last one, or be 0 in a new epoch. An unknown producer may start with
@@ -135,7 +137,8 @@ impl ProducerStates {
     ///
     /// # Errors
     /// `INVALID_PRODUCER_EPOCH` for an older epoch. `OUT_OF_ORDER_SEQUENCE_NUMBER` for a gap, for a batch that is no
-    /// longer kept, and for one that overlaps another. `INVALID_TXN_STATE` for a plain batch in an open transaction.
+    /// longer kept, and for one that overlaps another. `INVALID_TXN_STATE` for a non-transactional batch in an open
+    /// transaction.
     pub fn check(
         &self,
         sequence: BatchSequence,
@@ -164,7 +167,7 @@ impl ProducerStates {
         }
     }
 
-    /// The earlier copy of a batch, if it is still recognized.
+    /// Returns the stored original if the batch is a duplicate of one of its producer's recent batches.
     pub fn duplicate(&self, sequence: BatchSequence, records: u32) -> Option<KeptBatch> {
         let known = self
             .get(sequence.producer_id)
@@ -189,9 +192,9 @@ impl ProducerStates {
         known.is_some_and(|known| known.open_from.is_some() && known.epoch == sequence.epoch)
     }
 
-    /// Begins to verify a transaction's first write here (`UnifiedLog.maybeStartTransactionVerification`). Returns the
-    /// guard for [`ProducerStates::check_verified`], or `None` if the transaction is open here already. `fresh_guard`
-    /// must be a number that was never used.
+    /// Begins to verify a transaction's first write to this partition (`UnifiedLog.maybeStartTransactionVerification`).
+    /// Returns the guard for [`ProducerStates::check_verified`], or `None` if the transaction is already open in this
+    /// partition. `fresh_guard` must be a number that was never used.
     ///
     /// # Errors
     /// `INVALID_PRODUCER_EPOCH` for an older epoch.
@@ -219,7 +222,7 @@ impl ProducerStates {
         Ok(Some(asked.guard))
     }
 
-    /// Checks that a transaction is open here, or that no marker has come since its verification began.
+    /// Checks that a transaction is open in this partition, or that no marker has arrived since its verification began.
     ///
     /// # Errors
     /// `INVALID_PRODUCER_EPOCH` for an older epoch, and else `INVALID_TXN_STATE`.
@@ -230,11 +233,13 @@ impl ProducerStates {
         is_verified.then_some(()).ok_or(ErrorCode::InvalidTxnState)
     }
 
-    /// Checks a marker (`ProducerAppendInfo.appendEndTxnMarker`). With `bumps_epoch` (`transaction.version` 2) it must
-    /// have a newer epoch than the open transaction; otherwise it is a late copy of an earlier marker.
+    /// Validates a transaction marker (`ProducerAppendInfo.appendEndTxnMarker`). With `bumps_epoch`
+    /// (`transaction.version` 2), the marker must have a newer epoch than the open transaction; otherwise it is a late
+    /// duplicate of an earlier marker.
     ///
     /// # Errors
-    /// `INVALID_PRODUCER_EPOCH` and `TRANSACTION_COORDINATOR_FENCED`.
+    /// `INVALID_PRODUCER_EPOCH` for a stale producer epoch, and `TRANSACTION_COORDINATOR_FENCED` for a stale
+    /// coordinator epoch.
     pub fn check_marker(&self, marker: Marker, bumps_epoch: bool) -> Result<(), ErrorCode> {
         let Some(known) = self.get(marker.producer_id) else {
             return Ok(());
@@ -307,7 +312,8 @@ impl ProducerStates {
         }
     }
 
-    /// Like [`ProducerStates::note`], without the batch.
+    /// Records the sequence numbers and offsets of an appended batch. Unlike [`ProducerStates::note`], ignores
+    /// transactions.
     pub(crate) fn note_appended(
         &mut self,
         sequence: BatchSequence,
@@ -338,7 +344,7 @@ impl ProducerStates {
         self.update_first_unstable();
     }
 
-    /// Whether no known producer has ended a transaction here.
+    /// Whether no known producer has ended a transaction in this log.
     pub(super) fn is_without_transactions(&self) -> bool {
         self.producers.values().all(|state| state.coordinator_epoch.is_none())
     }
@@ -348,7 +354,7 @@ impl ProducerStates {
         &self.aborted
     }
 
-    /// The aborted transactions that have offsets from `from` to before `to`.
+    /// Returns the aborted transactions that overlap the offsets `from..to`.
     pub fn aborted_between(&self, from: Offset, to: Offset) -> Vec<AbortedTransaction> {
         let later = &self.aborted[self.aborted.partition_point(|aborted| aborted.marker_offset < from)..];
         later
@@ -368,7 +374,7 @@ impl ProducerStates {
         self.retain_aborted(&|aborted| aborted.marker_offset >= offset);
     }
 
-    /// The state of one producer.
+    /// The state of a producer. `None` if the log does not know its id.
     pub fn get(&self, producer: ProducerId) -> Option<&ProducerState> {
         self.producers.get(&producer)
     }
@@ -391,7 +397,8 @@ impl ProducerStates {
         self.keep_last_batches();
     }
 
-    /// Drops what a snapshot does not hold.
+    /// Drops what a producer snapshot does not hold: pending verifications, and all but the last batch of each
+    /// producer.
     pub(super) fn keep_last_batches(&mut self) {
         self.verifications.clear();
         for state in self.producers.values_mut() {

@@ -1,4 +1,4 @@
-//! A record.
+//! A record as the simulation stores it: ids and sizes instead of bytes.
 
 use crate::base::{KeyId, ValueId};
 
@@ -10,7 +10,8 @@ pub type Timestamp = i64;
 pub struct Record {
     /// The key, which selects the partition.
     pub key: Option<KeyId>,
-    /// The topic of the record's content, with or without a key. Readers use it to detect lost order.
+    /// The entity that the record is about, set even if the record has no key. Consumers use it with `sequence` to
+    /// detect reordering.
     pub subject: KeyId,
     /// 1-based sequence number within its subject, across producers.
     pub sequence: u32,

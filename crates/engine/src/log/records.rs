@@ -1,6 +1,6 @@
-//! The records of a batch. Those of a real client are packed until they are read.
+//! The records of a batch. A real client's records stay packed until they are read.
 //!
-//! A server keeps millions of them, and reads few: a consumer gets the producer's own bytes.
+//! A server keeps millions of such records and reads few, because a consumer gets the producer's original bytes.
 
 use super::Record;
 use crate::base::{KeyId, ValueId};
@@ -9,15 +9,15 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A list of records. To use it as a slice unpacks it for good.
+/// A list of records, plain or packed. Dereferencing a packed list unpacks it and caches the result.
 #[derive(Debug, Clone)]
 pub(super) enum Records {
     Plain(Box<[Record]>),
     Packed(Rc<Packed>),
 }
 
-/// Each field of a record is a varint of the bits in which it differs from the record before. That takes 4 to 8 bytes
-/// for a record, instead of 24.
+/// Delta-encoded records: each field is a varint of its XOR with the same field of the previous record. A record takes
+/// 4 to 8 bytes instead of 24.
 #[derive(Debug)]
 pub(super) struct Packed {
     len: usize,
@@ -26,7 +26,8 @@ pub(super) struct Packed {
 }
 
 impl Records {
-    /// Packs real records: a key is the subject, and a value has no text.
+    /// Packs a real client's records. Assumes that a record's key, if any, equals its `subject`, and that its value has
+    /// no text.
     pub(super) fn pack(records: &[Record]) -> Self {
         let (mut bytes, mut before) = (Vec::with_capacity(8 * records.len()), [0; 4]);
         for record in records {
@@ -63,7 +64,7 @@ impl Records {
         }
     }
 
-    /// The records for one look. Packed ones stay packed.
+    /// Returns the records without caching them, so that packed ones stay packed.
     pub(super) fn peek(&self) -> Cow<'_, [Record]> {
         match self {
             Self::Plain(records) => Cow::Borrowed(records),

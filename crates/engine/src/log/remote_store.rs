@@ -1,7 +1,7 @@
-//! The remote store of tiered storage: copies of closed segments, outside all brokers (KIP-405).
+//! The remote store of tiered storage, which holds closed segments outside all brokers (KIP-405).
 //!
-//! It stands for Kafka's `RemoteStorageManager` and for its list of segments in `__remote_log_metadata`. The list is
-//! always up to date, and never fails.
+//! The store models both Kafka's `RemoteStorageManager` and the list of segments in `__remote_log_metadata`. That list
+//! is always up to date, and never fails.
 
 use super::{LeaderEpochs, LogEntry, Segment};
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId, ShortMap};
@@ -9,7 +9,7 @@ use partitura_format::table;
 use std::rc::Rc;
 
 table! {
-    /// What a broker asks of the store.
+    /// A kind of call that a broker makes to the remote store.
     #[derive(Hash)]
     pub enum StoreCall {
         /// Stores a segment.
@@ -21,22 +21,23 @@ table! {
     }
 }
 
-/// A copy of a closed segment.
+/// A closed segment that was copied to the remote store.
 #[derive(Debug)]
 pub struct RemoteSegment {
-    /// The segment as its leader had it.
+    /// The segment's metadata, as it was on the leader that uploaded it.
     pub segment: Segment,
-    /// The offset after it.
+    /// The offset after the segment.
     pub end: Offset,
     /// The segment's batches.
     pub entries: Vec<LogEntry>,
-    /// The leader epochs of that leader's log.
+    /// The leader epochs of the log that the segment was copied from.
     pub(super) epochs: LeaderEpochs,
 }
 
 impl RemoteSegment {
-    /// The offset up to which a log with these epochs and this end has the same batches. `None` if it shares none,
-    /// as after an unclean election (`RemoteLogManager.isRemoteSegmentWithinLeaderEpochs`).
+    /// Returns the offset up to which this segment matches a log with these leader epochs and this log end offset.
+    /// `None` if they share no batch, as after an unclean election
+    /// (`RemoteLogManager.isRemoteSegmentWithinLeaderEpochs`).
     pub(super) fn shared_end(&self, epochs: &LeaderEpochs, log_end: Offset) -> Option<Offset> {
         let is_shared = |entry: &LogEntry| {
             let end = epochs.end_offset_for(entry.leader_epoch, log_end);
@@ -50,13 +51,13 @@ impl RemoteSegment {
         }
     }
 
-    /// Whether it has that offset from a leader of that epoch.
+    /// Whether the segment contains `offset`, written in the leader epoch `epoch`.
     pub(crate) fn has(&self, offset: Offset, epoch: Option<LeaderEpoch>) -> bool {
         (self.segment.base..self.end).contains(&offset) && self.epoch_at(offset) == epoch
     }
 
-    /// The segment's leader may have forgotten the epochs before its log start offset, so the batch itself counts
-    /// first.
+    /// Returns the leader epoch at `offset`. Prefers the batch's own epoch, because the uploading leader may have
+    /// dropped the epochs before its log start offset.
     pub(super) fn epoch_at(&self, offset: Offset) -> Option<LeaderEpoch> {
         let index = self.entries.partition_point(|entry| entry.end_offset() <= offset);
         let entry = self.entries.get(index).filter(|entry| entry.base_offset <= offset);
@@ -64,14 +65,14 @@ impl RemoteSegment {
     }
 }
 
-/// The store. Its size is bounded as that of the logs.
+/// The remote store of tiered storage: the remote segments of all partitions. Its size has the same bound as the logs.
 #[derive(Debug, Clone, Default)]
 pub struct RemoteStore {
-    /// Ascending by base offset. Segments of different leaders can overlap.
+    /// The remote segments of each partition, ascending by base offset. Segments of different leaders can overlap.
     segments: ShortMap<PartitionId, Vec<Rc<RemoteSegment>>>,
-    /// The end of the segment that was deleted last.
+    /// For each partition, the end offset of the remote segment that was deleted last.
     deleted_ends: ShortMap<PartitionId, Offset>,
-    /// Whether it refuses each of [`StoreCall::ALL`].
+    /// For each of [`StoreCall::ALL`], whether calls of that kind fail.
     refuses: [bool; 3],
     read_us: Micros,
 }
@@ -95,22 +96,22 @@ impl RemoteStore {
         all.map(|remote| u64::from(remote.segment.bytes)).sum()
     }
 
-    /// The offset after the segment of a partition that was deleted last; `None` if none was.
+    /// The end offset of the partition's most recently deleted remote segment. `None` if none was deleted.
     pub fn deleted_end(&self, partition: PartitionId) -> Option<Offset> {
         self.deleted_ends.get(&partition).copied()
     }
 
-    /// Whether such calls fail.
+    /// Whether calls of this kind to the remote store fail.
     pub fn refuses(&self, call: StoreCall) -> bool {
         self.refuses[call as usize]
     }
 
-    /// Whether any call fails.
+    /// Whether any kind of call to the remote store fails.
     pub fn has_fault(&self) -> bool {
         self.refuses.contains(&true)
     }
 
-    /// Lets such calls fail from now on; `None` for all.
+    /// Makes calls of this kind fail from now on, or all calls if `call` is `None`.
     pub(crate) fn refuse(&mut self, call: Option<StoreCall>) {
         match call {
             Some(call) => self.refuses[call as usize] = true,
@@ -122,7 +123,7 @@ impl RemoteStore {
         self.refuses = [false; 3];
     }
 
-    /// How long a read takes.
+    /// The latency of a read from the remote store.
     pub fn read_us(&self) -> Micros {
         self.read_us
     }
@@ -131,7 +132,7 @@ impl RemoteStore {
         self.read_us = read_us;
     }
 
-    /// The segment with the record at an offset that a leader of that epoch wrote
+    /// Finds the remote segment that contains `offset`, written in the leader epoch `epoch`
     /// (`RemoteLogMetadataManager.remoteLogSegmentMetadata`).
     pub(crate) fn find(
         &self,

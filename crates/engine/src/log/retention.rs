@@ -5,14 +5,14 @@ use crate::base::{Micros, Offset};
 use partitura_format::table;
 
 table! {
-    /// The limit that a segment has passed.
+    /// The retention limit that a segment has exceeded, and for which it is deleted.
     #[derive(Hash)]
     pub enum Breach {
-        /// All its records are before the log start offset.
+        /// All records of the segment are before the log start offset.
         StartOffset = "the log start offset",
-        /// The log is large enough without it.
+        /// The log still has at least `retention.bytes` without the segment.
         Size = "retention.bytes",
-        /// The segment's youngest record is too old.
+        /// The segment's newest record is older than `retention.ms`.
         Time = "retention.ms",
     }
 }
@@ -22,24 +22,25 @@ table! {
 pub struct Deletion {
     /// Number of segments.
     pub segments: u32,
-    /// The segments' batches.
+    /// The batches of the deleted segments.
     pub entries: Vec<LogEntry>,
-    /// For each of them: whether its transaction was aborted. The log does not know that any more.
+    /// For each of `entries`, whether its transaction was aborted. The log no longer knows that after the deletion.
     pub are_aborted: Vec<bool>,
 }
 
-/// A segment whose files have the suffix `.deleted`. Reads that have begun can still end.
+/// A deleted segment whose files are still on the disk with the suffix `.deleted`, so that reads in progress can
+/// finish.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DeletedSegment {
-    /// The segment as it was.
+    /// The segment's metadata at the time of its deletion.
     pub segment: Segment,
     /// When the files are removed.
     pub until_us: Micros,
 }
 
 impl Log {
-    /// The number of old segments that have passed this limit. A segment with uncommitted records stays, and so does
-    /// every later one. The active segment can go, too (`UnifiedLog.deletableSegments`).
+    /// Returns how many of the oldest segments exceed this retention limit. Stops at the first segment with records at
+    /// or above the high watermark. The active segment can count, too (`UnifiedLog.deletableSegments`).
     pub fn deletable(&self, breach: Breach, high_watermark: Offset, now: Timestamp) -> usize {
         let config = &self.config;
         let mut spare = config.disk_limits()[1].and_then(|limit| self.bytes().checked_sub(limit));
@@ -60,14 +61,15 @@ impl Log {
         self.segments.iter().enumerate().take_while(is_due).count()
     }
 
-    /// The moment after which `retention.ms` lets a segment go, or with tiered storage `local.retention.ms`.
+    /// The time after which the segment may be deleted under `retention.ms`, or `local.retention.ms` with tiered
+    /// storage. `None` without a time limit, or if `cleanup.policy` lacks `delete`.
     pub fn expires_at(&self, segment: &Segment) -> Option<Timestamp> {
         let retention_us = self.config.disk_limits()[0].filter(|_| self.config.cleanup.delete)?;
         Some(segment.largest_timestamp().saturating_add_unsigned(retention_us))
     }
 
-    /// Deletes the segments that have passed a limit, and moves the log start offset to the first one that is left.
-    /// Kafka checks the limits in the order of [`Breach::ALL`].
+    /// Deletes the segments that exceed this retention limit, and moves the log start offset to the first remaining
+    /// one. Returns `None` if none does. Kafka checks the limits in the order of [`Breach::ALL`].
     pub fn delete_old_segments(&mut self, breach: Breach, high_watermark: Offset, now: Micros) -> Option<Deletion> {
         self.deleted.retain(|deleted| deleted.until_us > now);
         let count = self.deletable(breach, high_watermark, now.cast_signed());
@@ -96,7 +98,7 @@ impl Log {
         })
     }
 
-    /// Removes the first segments from the list. Their batches must be gone already.
+    /// Removes the `count` oldest segments, whose files stay for `file.delete.delay.ms`. Does not touch their batches.
     pub(super) fn remove_segments(&mut self, count: usize, now: Micros) {
         let until_us = now + self.config.file_delete_delay_us;
         let gone = self.segments.drain(..count);
@@ -118,8 +120,8 @@ impl Log {
         self.bytes() + deleted.sum::<u64>()
     }
 
-    /// Removes the files of deleted segments at once, as a broker does when it loads the log (`LogLoader`). It does not
-    /// know yet what the remote store has.
+    /// Removes the files of deleted segments at once, as a broker does when it loads the log (`LogLoader`). Also
+    /// forgets how much of the log is in the remote store.
     pub(crate) fn remove_deleted_files(&mut self) {
         self.deleted.clear();
         self.tiered_end = 0;

@@ -1,4 +1,4 @@
-//! Headers that an application adds to a record when it sends it on after a failure.
+//! The headers that an application adds to a failed record when it forwards it to a retry or dead-letter topic.
 
 use super::size::header_bytes;
 use crate::base::{Micros, Offset, PartitionId};
@@ -12,23 +12,25 @@ table! {
         Poison = "PoisonRecord",
         /// A random failure; the next attempt may succeed.
         Transient = "TransientFailure",
-        /// The service that processing calls is down.
+        /// The downstream service that the application calls is down.
         Outage = "DownstreamUnavailable",
-        /// The record itself has not failed. It follows an earlier record with its key that did (`retry.keep.order`).
+        /// The record itself has not failed, but follows an earlier record with the same key that did
+        /// (`retry.keep.order`).
         Follows = "FollowsItsKey",
         /// The application's schema cannot read the record.
         Unreadable = "SerializationException",
     }
 }
 
-/// The headers of one record. A batch stores them beside its records, and only if an application wrote them.
+/// The headers of a retry record or a dead letter. A batch stores them beside its records, and only if an application
+/// wrote them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RetryHeaders {
-    /// Number of attempts so far.
+    /// The number of processing attempts so far.
     pub attempt: u32,
     /// The partition that the record came from originally.
     pub original_partition: PartitionId,
-    /// The original offset.
+    /// The record's offset in its original partition.
     pub original_offset: Offset,
     /// When the record was first sent.
     pub sent_us: Micros,
@@ -45,7 +47,7 @@ pub struct RetryHeaders {
 }
 
 impl RetryHeaders {
-    /// Computes the headers' size in message format v2. Numbers take four or eight bytes.
+    /// Returns the headers with `bytes` set to their size in message format v2. Numbers take four or eight bytes.
     #[must_use]
     pub(crate) fn sized(mut self, original_topic: &str) -> Self {
         let text = |text: &str| u32::try_from(text.len()).unwrap_or(u32::MAX);

@@ -8,21 +8,23 @@ const OFFSET_ENTRY_BYTES: u32 = 8;
 /// Size of an entry of the time index.
 const TIME_ENTRY_BYTES: u32 = 12;
 
-/// A stretch of a log that is deleted or compacted as a whole. It has the batches from its base offset up to that of
-/// the next segment.
+/// A log segment: the part of a log that is deleted or compacted as a whole. A segment covers the batches from its base
+/// offset up to that of the next segment.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Segment {
     /// The segment's first possible offset, which names its files.
     pub base: Offset,
-    /// Size of its batches.
+    /// The total size of the segment's batches.
     pub bytes: u32,
     /// The largest timestamp, and the last offset of the first batch that has it.
     pub largest: Option<(Timestamp, Offset)>,
     /// The largest timestamp of the first batch. `segment.ms` counts from it.
     pub first_timestamp: Option<Timestamp>,
-    /// Stands for the largest timestamp after the cleaner has removed all batches (`lastModified`).
+    /// The segment's modification time, used instead of the largest timestamp once the cleaner has removed all batches
+    /// (`lastModified`).
     pub(super) modified: Timestamp,
-    /// The indexes themselves are not kept: they follow from the batches ([`Indexes`]).
+    /// The bytes appended since the last index entry. The indexes are not stored, but rebuilt from the batches on
+    /// demand ([`Indexes`]).
     bytes_since_indexed: u32,
     offset_entries: u32,
     time_entries: u32,
@@ -32,9 +34,9 @@ pub struct Segment {
 /// The two sparse indexes of a segment.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Indexes {
-    /// The last offset of a batch, and the batch's position in the file.
+    /// The offset index. Each entry has the last offset of a batch, and the batch's byte position in the file.
     pub offsets: Vec<(Offset, u32)>,
-    /// The largest timestamp so far, and its offset.
+    /// The time index. Each entry has the largest timestamp so far, and its offset.
     pub times: Vec<(Timestamp, Offset)>,
 }
 
@@ -46,7 +48,7 @@ impl Segment {
         }
     }
 
-    /// A segment with these batches, and its indexes. A segment that `is_closed` is no longer the active one.
+    /// Builds a segment and its indexes from these batches. `is_closed` says that it is no longer the active segment.
     pub(super) fn from_entries(
         base: Offset,
         entries: &mut dyn Iterator<Item = &LogEntry>,
@@ -75,7 +77,7 @@ impl Segment {
         self.largest.map_or(self.modified, |(timestamp, _)| timestamp)
     }
 
-    /// `LogSegment.append`.
+    /// Updates the segment's size, timestamps and index counts for an appended batch (`LogSegment.append`).
     #[inline]
     pub(super) fn add(&mut self, entry: &LogEntry, config: &LogConfig) {
         let (timestamp, bytes) = (entry.batch.max_timestamp(), entry.batch.size_bytes());
@@ -117,7 +119,7 @@ impl Segment {
             return false;
         };
         let [offsets, times] = self.index_bytes();
-        // The time index keeps its last entry for the roll.
+        // The time index reserves its last entry for when the segment rolls.
         let is_index_full =
             offsets + OFFSET_ENTRY_BYTES > config.index_bytes || times + 2 * TIME_ENTRY_BYTES > config.index_bytes;
         self.bytes.saturating_add(bytes) > config.segment_size()

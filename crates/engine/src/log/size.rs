@@ -9,12 +9,12 @@ pub const RECORD_BATCH_OVERHEAD: u32 = 61;
 /// The `header_bytes` of a record without headers: their count takes one byte.
 pub(crate) const NO_HEADER_BYTES: u32 = 1;
 
-/// The most bytes of a record beside key, value and headers: length 5, timestamp 10, offset
-/// 5, attributes 1 (`DefaultRecord.MAX_RECORD_OVERHEAD`).
+/// The maximum bytes of a record besides key, value and headers: length 5, timestamp 10, offset 5, attributes 1
+/// (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const MAX_RECORD_OVERHEAD: u32 = 21;
 
-/// The most bytes that [`estimate_upper_bound`] adds to the key and the value of a record without headers. Each of the
-/// two lengths takes at most five.
+/// The maximum bytes that [`estimate_upper_bound`] adds to the key and the value of a record without headers. The
+/// length prefixes of key and value take at most five bytes each.
 pub(crate) const MAX_OVERHEAD: u64 = (RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEAD + 2 * 5 + NO_HEADER_BYTES) as u64;
 
 /// Size of a record with its length prefix (`DefaultRecord.sizeInBytes`).
@@ -111,7 +111,7 @@ pub fn is_full(write_limit: u32, batch_bytes: u32, records: u32) -> bool {
     records > 0 && batch_bytes >= write_limit
 }
 
-/// Length prefix and content; null is a length of −1 without content.
+/// The size of a nullable field with its length prefix. Null is encoded as a length of −1 without content.
 #[inline]
 fn nullable_bytes(len: Option<u32>) -> u64 {
     len.map_or(1, |len| varint_bytes(zig_zag(i64::from(len))) + u64::from(len))
@@ -126,7 +126,7 @@ fn zig_zag(n: i64) -> u64 {
 /// Size of a variable-length integer with seven bits per byte.
 #[inline]
 fn varint_bytes(n: u64) -> u64 {
-    // Nearly all of them.
+    // The fast path: nearly all values fit into one or two bytes.
     if n < 1 << 7 {
         return 1;
     } else if n < 1 << 14 {
@@ -137,7 +137,8 @@ fn varint_bytes(n: u64) -> u64 {
     u64::from((9 * bits + 64) / 64)
 }
 
-/// Kafka's sizes are Java ints. Larger values cannot come from Kafka, and exceed every limit here too.
+/// Converts a size to `u32`, saturating. Kafka's sizes are Java ints, so a larger value cannot come from Kafka, and
+/// exceeds every limit here too.
 #[inline]
 fn narrow(bytes: u64) -> u32 {
     u32::try_from(bytes).unwrap_or(u32::MAX)

@@ -1,19 +1,19 @@
-//! The settings of tiered storage together: the limits that follow from them, and what Kafka refuses.
+//! A topic's tiered storage settings: the effective limits that follow from them, and their validation.
 
 use super::LogConfig;
 
-/// A number as Kafka writes it, where the values from `MIN` to -1 have a meaning of their own.
+/// A numeric setting whose values from `MIN` to -1 are sentinels, such as -2 in `local.retention.ms`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Signed<const MIN: i64>(pub i64);
 
-/// The value of `local.retention.*` that stands for that of `retention.*`.
+/// The value of `local.retention.*` that means: the same as `retention.*`.
 const AS_TOTAL: i64 = -2;
 
-/// The ends of the names of the two kinds of limits, in the order of the arrays here.
+/// The suffixes of the time and size settings. Every pair of limits in this file has this order.
 const UNITS: [&str; 2] = ["ms", "bytes"];
 
 impl LogConfig {
-    /// Whether closed segments go to the store. Only then does `local.retention.*` count.
+    /// Whether closed segments are copied to the remote store. Only then does `local.retention.*` apply.
     #[inline]
     pub fn copies(&self) -> bool {
         self.is_tiered && !self.is_copy_disabled
@@ -29,7 +29,8 @@ impl LogConfig {
         [self.local_retention_ms.0, self.local_retention_bytes.0]
     }
 
-    /// How long in µs, and how many bytes, a disk keeps. `None` for no limit.
+    /// The retention limits of the broker's disk, as time in µs and size in bytes: `local.retention.*` if that applies,
+    /// else `retention.*`. `None` for no limit.
     pub fn disk_limits(&self) -> [Option<u64>; 2] {
         let (total, local) = ([self.retention.0, self.retention_bytes.0], self.local_limits());
         [0, 1].map(|unit| match local[unit] {
@@ -38,14 +39,15 @@ impl LogConfig {
         })
     }
 
-    /// `remote.copy.lag.ms` in µs, and `remote.copy.lag.bytes`. With -1 they are the limits of the disk.
+    /// The effective `remote.copy.lag.ms`, in µs, and `remote.copy.lag.bytes`. A lag of -1 means the local retention
+    /// limit, and is `None` if there is no such limit.
     pub(super) fn copy_lags(&self) -> [Option<u64>; 2] {
         let lags = [self.copy_lag_ms.0, self.copy_lag_bytes.0];
         [0, 1].map(|unit| in_engine_units(lags[unit], unit).or(self.disk_limits()[unit]))
     }
 
-    /// Checks the settings of tiered storage (`LogConfig.validateTopicLogConfigValues`). `was_tiered` is about the
-    /// topic before a change, and `has_store` is the brokers' `remote.log.storage.system.enable`.
+    /// Validates the tiered storage settings (`LogConfig.validateTopicLogConfigValues`). `was_tiered` says whether the
+    /// topic was tiered before the change, and `has_store` is the brokers' `remote.log.storage.system.enable`.
     ///
     /// # Errors
     /// The message of Kafka's `InvalidConfigurationException`.
@@ -95,10 +97,11 @@ impl LogConfig {
         })
     }
 
-    /// Checks the settings of tiered storage as they are after these configs are set, or with `None` deleted.
+    /// Validates the tiered storage settings as they would be after these config changes. A value of `None` deletes the
+    /// config.
     ///
     /// # Errors
-    /// Those of [`LogConfig::check_tiers`].
+    /// The errors of [`LogConfig::check_tiers`].
     pub fn check_tiers_with(
         &self,
         changes: &mut dyn Iterator<Item = (&str, Option<&str>)>,
@@ -110,7 +113,7 @@ impl LogConfig {
     }
 }
 
-/// A limit in µs or in bytes. `None` for a negative one.
+/// Converts a limit from ms to µs (`unit` 0), or keeps it in bytes (`unit` 1). `None` for a negative limit.
 fn in_engine_units(limit: i64, unit: usize) -> Option<u64> {
     Some(u64::try_from(limit).ok()?.saturating_mul([1_000, 1][unit]))
 }

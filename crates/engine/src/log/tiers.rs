@@ -1,24 +1,26 @@
-//! A log with two tiers: which segments are copied to the remote store, freed on the disk, and deleted there
-//! (`RemoteLogManager`, `UnifiedLog`).
+//! Tiered storage of a log: which segments are copied to the remote store, deleted from the local disk, and deleted
+//! from the store (`RemoteLogManager`, `UnifiedLog`).
 //!
-//! A [`Log`] keeps the batches of freed segments, from its start offset on. So whatever only looks at a run finds each
-//! record in one place. A broker serves them only if the store has them and answers.
+//! A [`Log`] keeps the batches of locally deleted segments, from its start offset on, so that observers of a run find
+//! every record in the log. A broker serves those batches only if the store has them and responds.
 
 use super::{Breach, Log, LogEntry, RemoteSegment, Segment, Timestamp};
 use crate::base::{Micros, Offset};
 use std::rc::Rc;
 
-/// The segments of one partition in the store.
+/// The remote segments of one partition.
 type Stored<'a> = &'a [Rc<RemoteSegment>];
 
 impl Log {
-    /// The first offset on the disk. Offsets from [`Log::start`] to this one are only in the store.
+    /// The local log start offset: the first offset on the disk. Offsets from [`Log::start`] up to this one are only in
+    /// the remote store.
     #[inline]
     pub fn local_start(&self) -> Offset {
         self.start.max(self.segments[0].base)
     }
 
-    /// The offset up to which the store has this log's records now (`RemoteLogManager.findHighestRemoteOffset`).
+    /// The offset up to which the remote store has this log's records now (`RemoteLogManager.findHighestRemoteOffset`).
+    /// `None` if it has none.
     pub(crate) fn copied_end(&self, stored: Stored) -> Option<Offset> {
         stored.iter().filter_map(|remote| self.shared_end(remote)).max()
     }
@@ -27,8 +29,8 @@ impl Log {
         remote.shared_end(self.epochs(), self.end())
     }
 
-    /// The last offset that the broker has seen in the store. It stays when that segment is deleted
-    /// (`UnifiedLog.highestOffsetInRemoteStorage`).
+    /// The highest offset that the broker has seen in the remote store, even if that segment was deleted since
+    /// (`UnifiedLog.highestOffsetInRemoteStorage`). `None` if it has seen none, or the topic is not tiered.
     pub fn latest_tiered(&self) -> Option<Offset> {
         self.tiered_end.checked_sub(1).filter(|_| self.config.is_tiered)
     }
@@ -38,7 +40,7 @@ impl Log {
         self.tiered_end = if self.config.is_tiered { end } else { 0 };
     }
 
-    /// The first offset that is still to be copied, if the broker knows it (KIP-1023).
+    /// The first offset that is still to be copied to the remote store, if the broker knows it (KIP-1023).
     pub(crate) fn earliest_pending_upload(&self) -> Option<Offset> {
         match self.latest_tiered() {
             Some(last) => Some(self.start.max(last + 1)),
@@ -46,8 +48,9 @@ impl Log {
         }
     }
 
-    /// A copy for the store of the segment with the offset `from`. It must be closed, and before the last stable offset
-    /// (`RLMCopyTask.candidateLogSegments`).
+    /// Returns the segment that contains `from` as a remote segment, ready for upload
+    /// (`RLMCopyTask.candidateLogSegments`). `None` unless copying is on and the segment is closed, below the last
+    /// stable offset and past its copy lag.
     pub(crate) fn next_copy(&self, from: Offset, high_watermark: Offset, now: Timestamp) -> Option<RemoteSegment> {
         let index = self.segment_of(self.start.max(from));
         let (segment, end) = (self.segments[index], self.segments.get(index + 1)?.base);
@@ -60,7 +63,8 @@ impl Log {
         })
     }
 
-    /// Whether a segment is within all lags that have a limit. A lag of 0 is always over.
+    /// Whether `remote.copy.lag.ms` and `remote.copy.lag.bytes` still hold back the segment's upload. Reaching either
+    /// limit ends the delay, so a lag of 0 never delays.
     fn delays_copy(&self, index: usize, now: Timestamp) -> bool {
         let [time_us, bytes] = self.config.copy_lags();
         let age_us = u64::try_from(now - self.segments[index].largest_timestamp()).unwrap_or(u64::MAX);
@@ -71,8 +75,8 @@ impl Log {
             && bytes.is_none_or(|lag| later_bytes < lag)
     }
 
-    /// Frees the segments that have passed a limit of `local.retention.*` and are copied. Closes the active segment if
-    /// it is the next one to go (`UnifiedLog.deletableSegments`). Returns the number of freed segments.
+    /// Deletes the local segments that exceed a `local.retention.*` limit and are in the remote store. Rolls the active
+    /// segment if it is the next one due (`UnifiedLog.deletableSegments`). Returns the number of deleted segments.
     pub(crate) fn free_copied(&mut self, breach: Breach, stored: Stored, high_watermark: Offset, now: Micros) -> usize {
         let due = self.deletable(breach, high_watermark, now.cast_signed());
         let copied_end = self.copied_end(stored).unwrap_or(0);
@@ -97,7 +101,7 @@ impl Log {
         self.remove_segments(count, now);
     }
 
-    /// Drops the batches of freed segments that lie before the log start offset.
+    /// Drops the batches of locally deleted segments that are before the log start offset.
     #[cold]
     pub(super) fn forget_freed(&mut self) {
         let limit = self.start.min(self.segments[0].base);
@@ -114,7 +118,8 @@ impl Log {
         }
     }
 
-    /// The offset from which the store and the disk together have every record (`RemoteLogManager.findLogStartOffset`).
+    /// The offset from which the remote store and the disk together have every record
+    /// (`RemoteLogManager.findLogStartOffset`).
     pub(crate) fn first_available(&self, stored: Stored) -> Offset {
         let mut first = self.local_start();
         for remote in stored.iter().rev() {
@@ -125,8 +130,9 @@ impl Log {
         first.max(self.start)
     }
 
-    /// The end of the oldest remote segments that have passed `retention.ms` or `retention.bytes`. Each offset counts
-    /// once, also if both tiers have it (`RLMExpirationTask.cleanupExpiredRemoteLogSegments`).
+    /// Returns the end offset of the oldest remote segments that exceed `retention.ms` or `retention.bytes`, or `None`
+    /// if none does. Records that are in both tiers count once towards the size
+    /// (`RLMExpirationTask.cleanupExpiredRemoteLogSegments`).
     pub(crate) fn expired_end(&self, stored: Stored, high_watermark: Offset, now: Timestamp) -> Option<Offset> {
         let config = &self.config;
         let has_expired = |remote: &&Rc<RemoteSegment>| {
@@ -141,15 +147,17 @@ impl Log {
         own.take_while(has_expired).map(|remote| remote.end).max()
     }
 
-    /// Whether a leader with this log deletes a remote segment: it lies before the start, or all its epochs are older
-    /// than the log's first one (`RemoteLogRetentionHandler.deleteLogSegmentsDueToLeaderEpochCacheTruncation`).
+    /// Whether the leader of this log deletes a remote segment as obsolete: the segment is before the log start offset,
+    /// or all its epochs are older than the log's first one
+    /// (`RemoteLogRetentionHandler.deleteLogSegmentsDueToLeaderEpochCacheTruncation`).
     pub(crate) fn disowns(&self, remote: &RemoteSegment) -> bool {
         let first_epoch = self.epochs().starts().first().map(|(epoch, _)| *epoch);
         remote.end <= self.start || remote.epoch_at(remote.end - 1) < first_epoch
     }
 
-    /// Drops all records, and continues at `local_start` with an empty disk. The leader epochs and producers come from
-    /// the store, where `last` has the record before that offset (`TierStateMachine.buildRemoteLogAuxState`).
+    /// Drops all records, and restarts the log at `local_start` with an empty disk. Rebuilds the leader epochs and
+    /// producer state from the remote store, where `last` is the segment with the record before that offset
+    /// (`TierStateMachine.buildRemoteLogAuxState`).
     pub(crate) fn restart_after(
         &mut self,
         last: &RemoteSegment,
@@ -165,7 +173,7 @@ impl Log {
                 continue;
             }
             if remote.segment.base > next {
-                // The segments before this one were deleted after the leader had answered.
+                // The segments before this one were deleted after the leader's response.
                 (entries, start) = (Vec::new(), remote.segment.base);
             }
             let is_new = |entry: &&LogEntry| entry.end_offset() > next && entry.end_offset() <= end;

@@ -5,8 +5,9 @@ use crate::base::Offset;
 use std::ops::Range;
 
 impl Log {
-    /// The first record with at least that timestamp, and its timestamp. Timestamps come from producers and need not
-    /// ascend. Kafka searches only the first segment that has such a record, even if that record is deleted.
+    /// Returns the offset and timestamp of the first record whose timestamp is at least `from`, if any. Timestamps come
+    /// from producers and need not ascend. Kafka searches only the first segment that has such a record, even if that
+    /// record is deleted.
     pub fn offset_for_timestamp(&self, from: Timestamp) -> Option<(Offset, Timestamp)> {
         let freed = Some(self.start..self.local_start()).filter(|freed| !freed.is_empty());
         let in_store = freed.and_then(|freed| self.search(freed, from, self.start));
@@ -17,8 +18,8 @@ impl Log {
         })
     }
 
-    /// The first record with the largest timestamp (KIP-734). It can be before the log start offset. Only the
-    /// disk is searched.
+    /// Returns the offset and timestamp of the first record with the largest timestamp (KIP-734), which can be before
+    /// the log start offset. Searches only local segments. `None` if they are empty.
     pub fn offset_of_max_timestamp(&self) -> Option<(Offset, Timestamp)> {
         let largest = self
             .segments

@@ -22,24 +22,23 @@ table! {
     }
 }
 
-/// `TransactionMetadata`.
+/// The coordinator's state of one transactional id (`TransactionMetadata`).
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct TransactionMetadata {
-    /// The producer id.
     pub producer_id: ProducerId,
-    /// The producer epoch.
     pub epoch: ProducerEpoch,
-    /// The producer id and epoch before the last bump that the producer asked for. A request with them is a retry.
+    /// The producer id and epoch before the last bump that the producer requested. A request that carries them is a
+    /// retry.
     pub previous: Option<(ProducerId, ProducerEpoch)>,
-    /// The producer id that follows this transaction, because the epochs are used up.
+    /// The new producer id that takes over after this transaction, because the epochs of the current one are exhausted.
     pub next_producer_id: Option<ProducerId>,
     /// `transaction.timeout.ms`.
     pub timeout_us: Micros,
-    /// The state.
     pub state: TransactionState,
     /// The partitions that still need a marker, ascending.
     pub partitions: Vec<PartitionId>,
-    /// When the first partition was added. The timeout counts from here.
+    /// When the first partition was added to the transaction. The timeout counts from this time.
     pub started_us: Micros,
     /// When the state was last written.
     pub updated_us: Micros,
@@ -48,7 +47,8 @@ pub struct TransactionMetadata {
 }
 
 impl TransactionMetadata {
-    /// Whether the transaction commits, while its markers are being written.
+    /// Whether the transaction commits (`true`) or aborts (`false`), while its markers are being written. `None` in all
+    /// other states.
     pub fn decision(&self) -> Option<bool> {
         match self.state {
             TransactionState::PrepareCommit => Some(true),

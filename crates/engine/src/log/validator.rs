@@ -6,8 +6,9 @@ use crate::base::{Dictionary, ErrorCode, Micros};
 use std::rc::Rc;
 
 impl LogConfig {
-    /// The reason why the topic refuses one record of a batch: `INVALID_RECORD` without a key in a compacted topic, or
-    /// `INVALID_TIMESTAMP`. Then the whole batch is refused (KIP-467).
+    /// Validates the record at `index`. Returns `INVALID_RECORD` if it has no key in a compacted topic,
+    /// `INVALID_TIMESTAMP` if its timestamp is out of range, and `None` if it is valid. One invalid record rejects the
+    /// whole batch (KIP-467).
     pub fn refuses(&self, batch: &Batch, index: usize, now: Micros) -> Option<ErrorCode> {
         if self.cleanup.compact && batch.records()[index].key.is_none() {
             return Some(ErrorCode::InvalidRecord);
@@ -37,12 +38,12 @@ impl LogConfig {
             && batch.records().iter().enumerate().any(is_oversized)
     }
 
-    /// The batch as the leader stores it: with the topic's compression and the topic's kind of timestamp.
+    /// Validates a batch and returns it as the leader stores it, with the topic's compression and timestamp type.
     /// `message_max_bytes` is the broker's limit.
     ///
     /// # Errors
-    /// `MESSAGE_TOO_LARGE` as it comes or as it would be stored, `RECORD_LIST_TOO_LARGE` for more than a segment, and
-    /// those of [`LogConfig::refuses`].
+    /// `MESSAGE_TOO_LARGE` if the batch is too large as received or as stored, `RECORD_LIST_TOO_LARGE` if it is larger
+    /// than a segment, and the errors of [`LogConfig::refuses`].
     #[inline]
     pub fn admit(&self, mut batch: Rc<Batch>, message_max_bytes: u32, now: Micros) -> Result<Rc<Batch>, ErrorCode> {
         let most = self.max_message_bytes.0.unwrap_or(message_max_bytes.into());

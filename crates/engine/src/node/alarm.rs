@@ -3,15 +3,15 @@
 use super::{Ctx, Timer};
 use crate::base::Micros;
 
-/// Timers cannot be cancelled, so one timer per request would leave millions of outdated ones in the queue. Instead a
-/// node keeps its deadlines, and one alarm for the earliest.
+/// A single timer for the earliest of a node's deadlines. Timers cannot be cancelled, so one timer per request would
+/// leave millions of stale ones in the queue.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Alarm {
     armed: Option<Micros>,
 }
 
 impl Alarm {
-    /// Schedules `timer` at `deadline`, unless it comes earlier anyway.
+    /// Schedules `timer` at `deadline`, unless the alarm is already armed for that time or earlier.
     pub(crate) fn arm(&mut self, deadline: Micros, timer: impl Into<Timer>, ctx: &mut Ctx) {
         if self.armed.is_none_or(|armed| deadline < armed) {
             self.armed = Some(deadline.max(ctx.now()));
@@ -19,17 +19,18 @@ impl Alarm {
         }
     }
 
-    /// When it will ring.
+    /// The time at which the alarm fires, or `None` if it is not armed.
     pub(crate) fn due(&self) -> Option<Micros> {
         self.armed
     }
 
-    /// Whether it will ring after that moment.
+    /// Whether the alarm is armed for a time after `now`.
     pub(crate) fn is_armed_beyond(&self, now: Micros) -> bool {
         self.armed.is_some_and(|armed| armed > now)
     }
 
-    /// Returns whether this is the expected timer. Then the caller must check its deadlines and arm the alarm again.
+    /// Handles an expired timer. Returns whether the alarm was due, or `false` for a stale timer. If it was due, the
+    /// caller must check its deadlines and arm it again.
     pub(crate) fn rang(&mut self, now: Micros) -> bool {
         let due = self.armed.is_some_and(|armed| armed <= now);
         if due {

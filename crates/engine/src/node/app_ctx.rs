@@ -6,7 +6,8 @@ use crate::base::{Offset, PartitionId};
 use crate::log::Record;
 use std::ops::{Deref, DerefMut};
 
-/// A [`Ctx`], and the systems behind the node's application. Kafka's servers get only the `Ctx`.
+/// The context of a node that runs an application: a [`Ctx`], plus the downstream systems that the application calls.
+/// Kafka's servers get only the `Ctx`.
 #[derive(Debug)]
 pub struct AppCtx<'a, 'w> {
     node: &'a mut Ctx<'w>,

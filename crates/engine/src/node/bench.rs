@@ -35,7 +35,7 @@ impl Bench {
         }
     }
 
-    /// The context for one input of `me`, without a cause.
+    /// Returns the context in which node `me` handles one input, with no causing event.
     pub(crate) fn ctx(&mut self, me: NodeId, now: Micros) -> Ctx<'_> {
         Ctx {
             now,

@@ -2,8 +2,8 @@
 
 macro_rules! bugs {
     ($($(#[$doc:meta])* $bug:ident,)*) => {
-        /// A seeded bug. Only tests set one, and experiments that show earlier versions of Kafka
-        /// ([`crate::setup::Setup::bug`]). Scenario files cannot.
+        /// A deliberately injected bug. Set only by tests, and by experiments that show earlier versions of Kafka
+        /// ([`crate::setup::Setup::bug`]). Scenario files cannot set one.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Bug {
             $($(#[$doc])* $bug,)*
@@ -21,7 +21,7 @@ bugs! {
     NoTruncation,
     /// A new follower truncates to its high watermark, as before KIP-101.
     TruncateToHighWatermark,
-    /// A follower asks only once for the end of its epoch and relies on the answer, as before KIP-279.
+    /// A follower requests the end offset of its leader epoch only once and relies on that response, as before KIP-279.
     SingleEpochLookup,
     /// Fetches carry no leader epoch, as before KIP-320.
     NoFetchFencing,
@@ -31,15 +31,15 @@ bugs! {
     IsrNeverShrinks,
     /// A follower joins the ISR before it has caught up.
     IsrExpandsEarly,
-    /// acks=all is answered by the leader alone.
+    /// The leader acknowledges an `acks=all` write without waiting for its followers.
     AcksAllByLeaderAlone,
     /// The leader's high watermark is its own log end.
     HighWatermarkFromLogEnd,
-    /// The high watermark moves below the minimum ISR.
+    /// The high watermark advances although the ISR is below its minimum size.
     HighWatermarkBelowMinIsr,
     /// Sequence numbers are not checked.
     NoSequenceCheck,
-    /// Duplicates are answered with success and appended again.
+    /// Duplicate batches are acknowledged and appended again.
     DuplicatesAppended,
     /// A new leader keeps the epoch of the previous one.
     EpochNotBumped,
@@ -59,9 +59,9 @@ bugs! {
     StaleCommitAccepted,
     /// The cooperative assignor assigns partitions before their owners have revoked them.
     HandedOutBeforeRevoked,
-    /// An application commits the offset of a record that it sends on before that record is stored.
+    /// An application commits the offset of a record that it forwards before the forwarded record is stored.
     CommittedBeforeStored,
-    /// The sink does not remember records.
+    /// The deduplicating sink does not remember the records that it has seen.
     DedupForgets,
     /// A share group's record is given to another member while it is locked.
     LockIgnored,
@@ -69,9 +69,10 @@ bugs! {
     ReadsOpenTransactions,
     /// A `read_committed` consumer passes aborted records to its application.
     AbortedDelivered,
-    /// A transaction coordinator gives up a marker that a leader has refused.
+    /// A transaction coordinator does not retry a marker that a leader has rejected.
     MarkerNotRetried,
-    /// A leader appends transactional batches without asking the coordinator, and whatever their epoch.
+    /// A leader appends transactional batches without verifying them with the coordinator, and without checking their
+    /// epoch.
     ProducerNotFenced,
     /// The controller elects a replica that is not in sync, although no setting allows that.
     UncleanWithoutPermission,
@@ -86,7 +87,7 @@ bugs! {
     DeleteRetentionIgnored,
     /// A group coordinator applies the offsets of an aborted transaction.
     AbortedOffsetsApplied,
-    /// A group coordinator takes offsets into a transaction without a look at the generation, as before KIP-447.
+    /// A group coordinator accepts transactional offset commits without checking the generation, as before KIP-447.
     TransactionalCommitNotFenced,
     /// A new group coordinator does not load the last batch of its log.
     LastBatchNotLoaded,

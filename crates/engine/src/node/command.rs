@@ -8,22 +8,23 @@ use crate::server::share::ShareCall;
 use crate::wire::{AdminRequest, Login, NewTopic, SeekTo};
 use std::sync::Arc;
 
-/// What happens to a consumer of Kafka, and so to the consumer in the same place of each other broker.
+/// A fault or lifecycle change of a Kafka consumer, which is repeated on the consumer with the same index in each other
+/// message broker (RabbitMQ, SQS, Pulsar).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConsumerFault {
     /// The consumer's process starts.
     Start,
     /// The consumer's process ends.
     Crash,
-    /// The consumer's process ends for good. A later consumer in its place is another one.
+    /// The consumer's process ends for good. A later consumer with the same index is a new one.
     Retire,
     /// The consumer's process is frozen, or continues.
     Freeze(bool),
     /// The consumer's application hangs, or continues.
     Stall(bool),
-    /// The consumer needs this time for each record; `None` restores the setting.
+    /// Sets the consumer's processing time per record; `None` restores the configured one.
     Slow(Option<Micros>),
-    /// The consumer wants to read everything again.
+    /// The consumer seeks to the beginning, to read everything again.
     Rewind,
 }
 
@@ -36,21 +37,21 @@ pub enum NodeCommand {
     SetKeying(Keying),
     /// Producer: change the send limits, in records per second and subject.
     SetLimits(Arc<[(KeyId, u32)]>),
-    /// Producer: also send each record to these other brokers. With `true`, only to them.
+    /// Producer: also send each record to these other message brokers. With `true`, send only to them.
     SetDestinations(Arc<[NodeId]>, bool),
     /// Service: the process dies after the first write of its next request.
     CrashBetween,
-    /// Service: its settings have changed.
+    /// Service: continue with its changed settings. Connect: start the task again.
     Wake,
-    /// Other broker: this happens to its consumer in that place.
+    /// Other message broker: apply the fault to the consumer with this index.
     Alike(u8, ConsumerFault),
     /// Producer: send one record now.
     Send {
         /// The key; `None` for a record without one.
         key: Option<KeyId>,
-        /// The record's subject.
+        /// The entity that the record is about, with or without a key.
         subject: KeyId,
-        /// The value's text.
+        /// The id of the value's text, if one was given.
         value: Option<ValueId>,
         /// The partition; `None` if the partitioner chooses.
         partition: Option<u16>,
@@ -59,11 +60,11 @@ pub enum NodeCommand {
     Stop,
     /// Consumer: close and leave the group.
     Close,
-    /// Share consumer with a manual application: make this call.
+    /// Share consumer that is driven by hand: make this API call.
     Lead(ShareCall),
-    /// Consumer of dead letters: send the one at this partition and offset back to the topic, or all.
+    /// DLQ consumer: send the dead letter at this partition and offset back to the source topic; `None` sends all.
     Redrive(Option<(u16, Offset)>),
-    /// Worker and Pulsar's broker: the process is killed.
+    /// Worker or Pulsar broker: kill the process.
     Crash,
     /// Consumer: the application hangs, or continues.
     Stall(bool),
@@ -76,23 +77,23 @@ pub enum NodeCommand {
     ShutDown,
     /// Broker: limit the disk to that many bytes per second; `None` means no limit.
     SetDisk(Option<u64>),
-    /// Consumer that is driven from outside: make this call.
+    /// Consumer that is driven from outside: make this `KafkaConsumer` call.
     Call(ConsumerCall),
-    /// Producer with transactions: make this call.
+    /// Transactional producer: make this API call.
     Transaction(ProducerCall),
-    /// Producer with transactions: close, and open a producer with this `transactional.id`.
+    /// Transactional producer: close, and reopen with this `transactional.id`.
     SetTransactionalId(Arc<str>),
-    /// Producer: sign in with this login from now on.
+    /// Producer: authenticate with these credentials from now on.
     SetLogin(Arc<Login>),
-    /// Consumer: the process dies when this call returns the next time.
+    /// Consumer: crash right after this call next returns.
     CrashAfter(CallName),
     /// Broker as leader: abort the transaction that begins at this offset.
     AbortTransaction(PartitionId, Offset),
     /// Broker as leader: move the log start offset of a partition.
     DeleteRecords(PartitionId, Offset),
-    /// Broker as that follower or as its leader: the follower stops copying the partition, and leaves the ISR.
+    /// Broker (the given follower, or its leader): the follower stops replicating the partition and leaves the ISR.
     FallBehind(PartitionId, BrokerId),
-    /// Broker: copy the partitions of [`NodeCommand::FallBehind`] again.
+    /// Broker: resume replicating the partitions that [`NodeCommand::FallBehind`] has stopped.
     CatchUp,
     /// Controller: an administrator's request. Ignored by controllers that are not active.
     Admin(AdminRequest),
@@ -100,7 +101,7 @@ pub enum NodeCommand {
     CreateTopic(Box<NewTopic>),
 }
 
-/// A method of a consumer that is driven from outside.
+/// An API call on a consumer that is driven from outside, not by a simulated application.
 #[derive(Debug, Clone)]
 pub enum ConsumerCall {
     /// `subscribe()`.
@@ -113,7 +114,7 @@ pub enum ConsumerCall {
     Poll,
     /// `position()`: works as `poll()` does, but takes no records.
     Position,
-    /// `commitSync()`, of these offsets or of the positions.
+    /// `commitSync()` with these offsets, or with the current positions if `None`.
     Commit(Option<Vec<(PartitionId, Offset)>>),
     /// One attempt of `committed()`.
     Committed,

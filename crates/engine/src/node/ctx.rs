@@ -9,7 +9,7 @@ use crate::trace::{Fact, FatalError, Sent, Trace};
 use crate::wire::{AdminRequest, Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
 use std::ops::Range;
 
-/// A node's requests to the world.
+/// The effects that a node produces while it handles an input, for the world to carry out.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Outbox {
     /// Messages, each with receiver, wire size and cause.
@@ -18,17 +18,17 @@ pub(crate) struct Outbox {
     pub timers: Vec<(Micros, Timer, EventId)>,
     /// Local calls to another node of the same process, each with its cause.
     pub local_calls: Vec<(NodeId, LocalCall, EventId)>,
-    /// Messages for the link to the other region, each with the broker that it is for or from.
+    /// Messages to or from the other region, each with the broker that receives or sends it.
     pub remote: Vec<(BrokerId, Message)>,
-    /// Requests of a system's admin client for the controller, each with its cause.
+    /// Admin requests to the controller from a system around Kafka, each with its cause.
     pub admin: Vec<(AdminRequest, EventId)>,
-    /// The process exits.
+    /// Whether the node has ended its process cleanly.
     pub exited: bool,
-    /// The process crashes.
+    /// Whether the node has crashed its process.
     pub crashed: bool,
 }
 
-/// The request that a response belongs to.
+/// The return address of a request, which is needed to send its response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplyTo {
     /// The client.
@@ -58,7 +58,7 @@ pub struct Ctx<'w> {
 }
 
 impl<'w> Ctx<'w> {
-    /// The current time.
+    /// The current simulated time.
     pub fn now(&self) -> Micros {
         self.now
     }
@@ -73,13 +73,13 @@ impl<'w> Ctx<'w> {
         self.random
     }
 
-    /// Hands something to another node of the same process. It arrives in the same microsecond, after
+    /// Passes a local call to another node of the same process. The call arrives in the same microsecond, after
     /// everything already due then.
     pub fn hand_over(&mut self, to: NodeId, local_call: LocalCall) {
         self.outbox.local_calls.push((to, local_call, self.cause));
     }
 
-    /// The texts of keys and values.
+    /// The dictionary that maps key and value ids to their texts.
     pub fn dictionary(&self) -> &'w Dictionary {
         self.dictionary
     }
@@ -89,39 +89,40 @@ impl<'w> Ctx<'w> {
         self.share_states
     }
 
-    /// Records an event. Its cause is what the node is handling.
+    /// Records an event in the trace, caused by the input that the node is handling. Returns the event's id.
     #[inline]
     pub fn record(&mut self, fact: Fact) -> EventId {
         self.trace.record(self.now, self.me, self.cause, fact)
     }
 
-    /// As [`Ctx::record`], for what happens as often as there are records.
+    /// An inlined version of [`Ctx::record`], for events that occur once per record.
     #[inline(always)]
     pub(crate) fn record_often(&mut self, fact: Fact) -> EventId {
         self.trace.record_often(self.now, self.me, self.cause, fact)
     }
 
-    /// Reports that a numbered record will never be sent, so that the merge step does not wait for it.
+    /// Reports that the record with this subject and sequence number will never be sent, so that order repair does not
+    /// wait for it.
     pub fn never_sent(&mut self, subject: KeyId, sequence: u32) {
         self.trace.statistics.never_sent(self.me, subject, sequence, self.now);
     }
 
-    /// Reports acknowledged records of a partition, the first of them sent at `sent_us`. Only counted for
-    /// producers, not for relays.
+    /// Reports an acknowledgement to the latency statistics. `sent_us` is the time of `send()` for its first record.
+    /// Counts only for workload producers, not for the producers of consumer applications.
     pub fn acknowledged(&mut self, partition: PartitionId, sent_us: Micros) {
         self.trace
             .statistics
             .acknowledged(self.me, partition.index, sent_us, self.now);
     }
 
-    /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost.
-    /// `places` are those before any compaction.
+    /// Reports records that retention, compaction or DeleteRecords has removed, so that they do not count as lost.
+    /// `places` are their offset deltas in `batch`.
     pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
         self.trace.statistics.expired(partition, batch, places);
     }
 
-    /// Reports records that retention or DeleteRecords has removed. Unlike compaction, they leave no newer record in
-    /// the place of an old one, so a reader that comes too late misses it.
+    /// Reports records that retention or DeleteRecords has removed. Unlike compaction, these leave no newer record for
+    /// the key, so a late reader misses the data.
     pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
         if !is_aborted {
             self.trace.statistics.deleted(partition, batch, places.clone());
@@ -129,7 +130,8 @@ impl<'w> Ctx<'w> {
         self.expired(partition, batch, places);
     }
 
-    /// Reports a batch that a broker has acknowledged to an application or a system.
+    /// Reports to the statistics that a broker has acknowledged a batch from a consumer application or a system around
+    /// Kafka.
     pub fn relayed(&mut self, partition: PartitionId, batch: &Batch) {
         self.trace.statistics.relayed(partition, batch.records());
     }
@@ -139,7 +141,7 @@ impl<'w> Ctx<'w> {
         self.trace.statistics.fatal_error(self.me, error, self.now);
     }
 
-    /// Whether consumers' applications count records by key.
+    /// Whether any group's application counts its processed records by key.
     pub(crate) fn counts_partials(&self) -> bool {
         self.trace.statistics.counts_partials()
     }
@@ -155,12 +157,12 @@ impl<'w> Ctx<'w> {
         self.cause
     }
 
-    /// The cause of events, messages and timers from now on.
+    /// The event that is recorded as the cause of the events, messages and timers that follow.
     pub fn cause(&self) -> EventId {
         self.cause
     }
 
-    /// Changes the cause, for work that waited for another event than the one that released it.
+    /// Sets the cause of the effects that follow. Use it for deferred work whose real cause is not the current input.
     pub(crate) fn set_cause(&mut self, cause: EventId) {
         self.cause = cause;
     }
@@ -177,7 +179,7 @@ impl<'w> Ctx<'w> {
         })
     }
 
-    /// Whether this bug is built in.
+    /// Whether this deliberate bug is injected into the run.
     pub(crate) fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
@@ -192,8 +194,8 @@ impl<'w> Ctx<'w> {
         self.outbox.crashed = true;
     }
 
-    /// Ends the process of a broker or a controller if its version cannot read a metadata log with these levels.
-    /// Returns whether it has.
+    /// Crashes the broker or controller if its `version` does not support the feature `levels` of the metadata log.
+    /// Returns whether it crashed.
     pub(crate) fn ends_as_too_old(
         &mut self,
         version: crate::wire::KafkaVersion,
@@ -214,7 +216,7 @@ impl<'w> Ctx<'w> {
         self.trace.counters().sent >= self.record_limit
     }
 
-    /// Sends a request. Returns the event, which is the cause of a later timeout.
+    /// Sends a request. Returns the id of the send event, to use as the cause of a later timeout.
     pub fn request(&mut self, to: NodeId, channel: Channel, correlation: u32, body: RequestBody) -> EventId {
         let request = Request {
             correlation,
@@ -238,7 +240,7 @@ impl<'w> Ctx<'w> {
         self.outbox.remote.push((to, Message::from(request)));
     }
 
-    /// Sends a request of a system's admin client to the active controller. There is no response.
+    /// Sends an admin request from a system around Kafka to the active controller. There is no response.
     pub(crate) fn administer(&mut self, request: AdminRequest) {
         self.outbox.admin.push((request, self.cause));
     }

@@ -1,7 +1,7 @@
-//! The interface between a node and the world.
+//! The interface between a node and the simulated world.
 //!
 //! Brokers, controllers, producers and consumers are state machines. They get an [`Input`] and a [`Ctx`], and have no
-//! other access to the world. So failures result from missing messages and are never staged.
+//! other access to the world. So failures result from missing messages and are never scripted.
 
 mod alarm;
 mod app_ctx;
@@ -30,14 +30,14 @@ use crate::wire::Message;
 
 /// An input for a node.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub enum Input {
     /// The process starts.
     Start,
     /// A message arrived.
     Message {
-        /// The sender.
+        /// The node that sent the message.
         from: NodeId,
-        /// The message.
         message: Message,
     },
     /// A timer has expired. Timers cannot be cancelled, so the node must check whether it still matters.

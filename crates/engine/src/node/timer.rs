@@ -1,26 +1,21 @@
-//! The timers that nodes set, by kind of node.
+//! The timers that nodes set, grouped by kind of node.
 
-/// A timer. [`Ctx::timer`](super::Ctx::timer) also takes each kind directly.
+/// A timer of any kind of node. [`Ctx::timer`](super::Ctx::timer) also accepts each of the inner types directly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// Of a broker.
     Broker(BrokerTimer),
-    /// Of a coordinator.
     Coordinator(CoordinatorTimer),
-    /// Of a controller.
     Controller(ControllerTimer),
-    /// Of a client.
     Client(ClientTimer),
-    /// Of an application.
     App(AppTimer),
 }
 
 /// A timer of a broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum BrokerTimer {
-    /// The timeout of a parked produce may be over.
+    /// A produce request in the purgatory may have timed out.
     ParkedProduce,
-    /// The `max_wait` of a parked fetch may be over.
+    /// A fetch request in the purgatory may have reached its `max_wait`.
     ParkedFetch,
     /// As follower: fetch again after an error from the broker with this id.
     Fetcher(u8),
@@ -32,7 +27,7 @@ pub enum BrokerTimer {
     ControllerLink,
     /// Check for lagging followers, every half of `replica.lag.time.max.ms`.
     IsrCheck,
-    /// Repeat ISR proposals.
+    /// Retry pending ISR changes (AlterPartition requests).
     AlterPartition,
     /// The slow disk has finished a write.
     Disk,
@@ -40,9 +35,9 @@ pub enum BrokerTimer {
     Throttle,
     /// Write the high watermarks to disk.
     HighWatermarkCheckpoint,
-    /// The `max_wait` of a parked share fetch may be over.
+    /// A delayed share fetch may have reached its `max_wait`.
     ParkedShareFetch,
-    /// Locks of share groups' records may have expired.
+    /// Acquisition locks of share groups may have expired.
     ShareLocks,
     /// Delete old segments.
     LogRetention,
@@ -50,11 +45,11 @@ pub enum BrokerTimer {
     LogCleaner,
     /// Let the coordinator delete old committed offsets.
     OffsetsRetention,
-    /// Repeat requests to other brokers about transactions.
+    /// Retry transaction requests to other brokers.
     Peers,
     /// Flush the logs whose `flush.ms` is over.
     LogFlusher,
-    /// Copy segments to the remote store, and delete them there.
+    /// Upload segments to the remote store, and delete expired remote segments.
     RemoteLogTask,
     /// A read from the remote store ends.
     RemoteRead,
@@ -103,9 +98,9 @@ pub enum CoordinatorTimer {
     OffsetsRetention,
     /// Transaction coordinator: abort transactions that have timed out.
     TransactionTimeouts,
-    /// Transaction coordinator: forget ids that were not used for long.
+    /// Transaction coordinator: expire transactional ids that have been idle for too long.
     TransactionalIdExpiration,
-    /// Transaction coordinator: write again what could not be written.
+    /// Transaction coordinator: retry failed writes.
     TransactionRetry,
 }
 
@@ -118,17 +113,17 @@ impl From<CoordinatorTimer> for Timer {
 /// A timer of a controller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ControllerTimer {
-    /// A timeout of the quorum may be over.
+    /// A timeout of the KRaft quorum may have expired.
     Quorum,
-    /// The wait of a parked metadata fetch may be over.
+    /// A delayed fetch of the metadata log may have reached its deadline.
     ParkedMetadataFetch,
     /// A broker's session may have expired.
     BrokerSession,
-    /// Look for partitions with another leader than the preferred one.
+    /// Look for partitions that are not led by their preferred replica.
     LeaderRebalance,
     /// Look for leaderless partitions that allow an unclean election.
     UncleanElection,
-    /// Create topics that the administrator wants.
+    /// Retry the topic creations that the administrator has requested.
     AdminRetry,
 }
 
@@ -141,7 +136,7 @@ impl From<ControllerTimer> for Timer {
 /// A timer of one of Kafka's clients. A broker has a client, too, for requests to other brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ClientTimer {
-    /// `request.timeout.ms` may be over.
+    /// A request may have exceeded `request.timeout.ms`.
     RequestTimeout,
     /// Connect to a broker again.
     Reconnect,
@@ -149,7 +144,7 @@ pub enum ClientTimer {
     Metadata,
     /// Consumer and administrator: the timeout of a call, such as `commitSync()`, may be over.
     CallTimeout,
-    /// Consumer and administrator: repeat a request that the coordinator refused.
+    /// Consumer and admin client: retry a request that the coordinator rejected.
     GroupRetry,
     /// Producer: `linger.ms` or a retry backoff may be over.
     Sender,
@@ -165,7 +160,7 @@ pub enum ClientTimer {
     FetchRetry,
     /// Consumer: an automatic commit may be due.
     AutoCommit,
-    /// Any process with a reader that has no group: a backoff or a timeout may be over.
+    /// Any process that reads without a consumer group: a backoff or a timeout may have expired.
     Reader,
 }
 
@@ -181,9 +176,9 @@ pub enum AppTimer {
     /// Producer: send the next record of the workload. The number identifies the schedule, so that
     /// old timers are ignored.
     Arrival(u32),
-    /// Producer: a send limit allows the next record.
+    /// Producer: a rate limit now allows the next record.
     SourceLimit,
-    /// Producer: send the next listed record of the scenario.
+    /// Producer: send the next of the records that the scenario lists explicitly.
     Listed,
     /// Consumer: the application has processed a record.
     Processed(u32),
@@ -191,15 +186,15 @@ pub enum AppTimer {
     Workers,
     /// Kafka Streams: a commit may be due.
     Commit,
-    /// Any application: replace a producer that has failed for good.
+    /// Any application: replace a producer after a fatal error.
     Reopen,
     /// Work queue: the visibility timeout of a message may be over.
     Visibility,
-    /// System: take the next request, or make the next one.
+    /// System around Kafka: handle or send the next request.
     Request,
-    /// Service: the registry may have taken too long.
+    /// Service: a request to the schema registry may have timed out.
     Registry,
-    /// Connect and MirrorMaker: store the position.
+    /// Connect and MirrorMaker: flush the source offsets.
     Flush,
 }
 

@@ -9,10 +9,10 @@ use crate::log::{Log, LogEntry, Record};
 use crate::sim::Focus;
 use serde::Serialize;
 
-/// What has become of a topic's records in one group. A record is in the first class that fits. Only a record that is
-/// `removed`, or lost from the topic itself, can also be `processed`.
+/// The number of a topic's records in each outcome, for one group. A record counts in the first field that fits. Only a
+/// record that is `removed`, or lost from the topic itself, can also be `processed`.
 ///
-/// Its keys in JSON are those of `partitura run --json`.
+/// The JSON keys are those of `partitura run --json`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct Balance {
     /// Records that the application has processed, each counted once.
@@ -32,15 +32,17 @@ pub struct Balance {
     pub lost: u64,
     /// Records that retention, compaction or DeleteRecords has removed.
     pub removed: u64,
-    /// Records of `never_read` that [`Focus::group_reads`] does not count. Storms check that there are none.
+    /// The part of `never_read` that [`Focus::group_reads`] fails to count. Storms (simulation tests) check that this
+    /// is 0.
     #[serde(skip)]
     pub uncounted: u64,
 }
 
 impl<'w> Focus<'w> {
-    /// Accounts for each record of the topic. `None` for a group of real clients, whose work no broker sees.
+    /// Counts the topic's records by their outcome in the group. Returns `None` for a group of real clients, because no
+    /// broker sees their processing.
     ///
-    /// This reads the whole topic, so it is too slow for each frame of a picture.
+    /// This reads the whole topic, so it is too slow to call on every frame.
     #[must_use]
     pub fn balance(self) -> Option<Balance> {
         if self.is_real_group() {
@@ -88,8 +90,8 @@ impl<'w> Focus<'w> {
         Some(balance)
     }
 
-    /// The number of records that the group has sent to a retry topic or to the DLQ, and that are nowhere now. That
-    /// topic has lost them, or they never arrived there. Their originals are committed, so they are never processed.
+    /// Counts the records that the group forwarded to a retry topic or the DLQ, and that were lost there or never
+    /// arrived. Their original offsets are committed, so they are never processed.
     #[must_use]
     pub fn lost_in_retry(self) -> u64 {
         self.lost_after_failure().count()
@@ -107,7 +109,7 @@ impl<'w> Focus<'w> {
         for skipped in self.skipped_sets() {
             lost = lost.without(skipped);
         }
-        // The topic itself comes last. It may be long, and usually nothing is left to look for.
+        // Search the main topic last: it may be long, and usually nothing is left to look for.
         let in_topic = |lost: &RecordSet| self.unread_in_topic(|record| lost.contains(record.subject, record.sequence));
         if !lost.is_empty() {
             lost = lost
@@ -134,7 +136,8 @@ impl<'w> Focus<'w> {
         topics.filter_map(|topic| handled.skipped(topic)).collect()
     }
 
-    /// The records that wait in a retry topic, or are on their way to another topic.
+    /// Returns the records that wait in a retry topic, or that the application has forwarded without an acknowledgement
+    /// yet.
     fn unread_in_retry_topics(self) -> RecordSet {
         let mut waiting = RecordSet::default();
         for tier in 1..=self.group().application.tiers() {
@@ -163,7 +166,7 @@ impl<'w> Focus<'w> {
         letters
     }
 
-    /// The wanted records that the group has still to read in the topic itself.
+    /// Returns the records of the main topic that match `is_wanted` and that the group has yet to read.
     fn unread_in_topic(self, is_wanted: impl Fn(&Record) -> bool) -> RecordSet {
         let mut unread = RecordSet::default();
         self.for_each_unread(Role::Main, |_, record| {
@@ -174,13 +177,13 @@ impl<'w> Focus<'w> {
         unread
     }
 
-    /// Visits the records that the consumers with this role would read after a crash. The flag tells whether they have
-    /// handled the record's offset already.
+    /// Visits the records that the consumers with this role would read after a crash. The `bool` passed to `visit` says
+    /// whether they have already handled the record's offset.
     fn for_each_unread(self, role: Role, mut visit: impl FnMut(bool, &Record)) {
         let group = self.group().name_for(role);
         for (id, log) in self.logs_for(role) {
             let next = self.next_to_read(&group, id, log.start());
-            // A group beyond the end of the log will be reset. Only then does it decide what it skips.
+            // An offset beyond the log end will be reset, and only the reset decides what the group skips.
             let from = if next > log.end() {
                 log.start()
             } else {

@@ -9,11 +9,11 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 /// A config as DescribeConfigs shows it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DescribedConfig {
-    /// Kafka's name.
+    /// The config's name in Kafka.
     pub name: String,
-    /// The config's value; `null` for a config of a broker that has none.
+    /// The effective value; `"null"` for a broker config without one.
     pub value: String,
-    /// Source, name and value of each config that could give the value. The first one does.
+    /// The source, name and value of each synonym, in order of precedence.
     pub synonyms: Vec<(&'static str, String, String)>,
 }
 
@@ -23,7 +23,7 @@ impl DescribedConfig {
         self.source() == DEFAULT
     }
 
-    /// The name of its `ConfigSource`, such as `DYNAMIC_TOPIC_CONFIG`.
+    /// The name of the value's `ConfigSource`, such as `DYNAMIC_TOPIC_CONFIG`.
     pub fn source(&self) -> &'static str {
         self.synonyms.first().map_or(DEFAULT, |(source, ..)| source)
     }
@@ -35,23 +35,24 @@ impl DescribedConfig {
     }
 }
 
-/// Where a broker finds the values of configs.
+/// The sources from which a broker resolves config values.
 #[derive(Debug, Clone, Copy)]
 pub struct ConfigSources<'a> {
     /// The broker's metadata, with the dynamic configs.
     pub image: &'a MetadataImage,
-    /// The setup stands for the broker's file.
+    /// The run's setup, which plays the part of the broker's static config file.
     pub setup: &'a Setup,
 }
 
 impl ConfigSources<'_> {
-    /// What the brokers have for a config. `broker` is the id of the one that answers.
+    /// Returns the broker-level synonyms of a config, in order of precedence. `broker` is the id of the responding
+    /// broker, or empty to leave out per-broker values.
     fn of_brokers(self, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
         let (name, configs, setup) = (definition.synonym(), &self.image.configs, self.setup);
         let (mut of_cluster, mut fixed) = (configs.get(ALL_BROKERS, &name).map(str::to_owned), None);
         let sharing = &setup.broker.sharing;
         match &*name {
-            // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
+            // With ELR, the controller writes its static value as the cluster-wide default (KIP-966).
             "min.insync.replicas" if setup.formatted().bootstraps_min_isr() => {
                 of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()));
             }
@@ -91,7 +92,8 @@ impl ConfigSources<'_> {
             .collect()
     }
 
-    /// The value that a topic has for itself. The scenario and the page set values without their text.
+    /// Returns the topic-level override of a config, if any. Scenarios and the UI set typed values without storing a
+    /// config string, so both are checked.
     fn own_value(self, topic: &str, name: &str) -> Option<String> {
         let (_, state) = self.image.topic(topic)?;
         let text = self.image.configs.get(&format!("topics/{topic}"), name);
@@ -119,7 +121,7 @@ impl ConfigSources<'_> {
         }
     }
 
-    /// All configs of a topic, in the order in which the broker with that id returns them.
+    /// Describes all configs of a topic, in the order in which the broker with the id `broker` returns them.
     pub fn of_topic(self, topic: &str, broker: &str) -> Vec<DescribedConfig> {
         let config = |definition: ConfigDefinition| {
             let own = self
@@ -148,7 +150,7 @@ impl ConfigSources<'_> {
         ConfigDefinition::of_groups().map(config).collect()
     }
 
-    /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
+    /// Describes the dynamically updatable configs of a broker, or the cluster-wide defaults if `broker` is empty.
     pub fn of_broker(self, broker: &str) -> Vec<DescribedConfig> {
         let config = |definition: ConfigDefinition| {
             let (name, mut synonyms) = (definition.synonym(), self.of_brokers(&definition, broker));

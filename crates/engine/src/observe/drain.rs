@@ -23,7 +23,8 @@ pub struct Drain {
 /// Time until a lag is zero.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Drains {
-    /// There is no lag, or only records that are in flight (at most those of one second) or wait for the next commit.
+    /// There is no real lag: at most one second of incoming records, plus processed records that wait for the next
+    /// commit.
     Empty,
     /// The lag reaches zero after this time, at the current rates.
     In(Micros),
@@ -36,7 +37,7 @@ pub enum Drains {
 pub enum NeverWhy {
     /// The partition has no leader, so it cannot be read.
     NoLeader,
-    /// No consumer of the group owns it.
+    /// No consumer of the group owns the partition.
     NoOwner,
     /// The consumer has processed no records of the partition in the last seconds.
     Stalled,
@@ -45,7 +46,7 @@ pub enum NeverWhy {
 }
 
 impl Focus<'_> {
-    /// The lag of each partition of the topic, ascending, and the time until it is zero.
+    /// Returns the lag of each partition of the topic and the time until it reaches zero, in partition order.
     #[must_use]
     pub fn drain(&self) -> Vec<Drain> {
         let (owned, real) = (self.owned_partitions(), self.own_real_members());
@@ -100,8 +101,8 @@ impl Focus<'_> {
     }
 }
 
-/// Time until the records that are left, and those that arrive meanwhile, are processed at these rates. Processed
-/// records only wait for the next commit, which does not depend on the rates.
+/// Estimates the time to process the `left` records plus those that arrive meanwhile. `left` excludes processed
+/// records: they only wait for the next commit, whatever the rates.
 fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> Drains {
     if left <= u64::from(in_per_s) {
         return Drains::Empty;

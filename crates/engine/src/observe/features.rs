@@ -1,4 +1,4 @@
-//! The words with which a controller refuses an update of features (`FeatureControlManager`).
+//! The error messages with which a controller rejects a feature update (`FeatureControlManager`).
 
 use crate::base::{BrokerId, NodeId};
 use crate::sim::World;
@@ -6,8 +6,8 @@ use crate::wire::{Feature, FeatureRefusal, KafkaVersion, UpgradeType};
 use std::collections::BTreeMap;
 
 impl World {
-    /// The message for each feature that fails. From 4.0 on, one refusal fails all.
-    /// `wanted` has the levels by the names of their features. `None` without an active controller.
+    /// Returns the error message for each feature whose update would be rejected, or `None` without an active
+    /// controller. `wanted` maps feature names to levels. From Kafka 4.0 on, one rejection fails all features.
     #[must_use]
     pub fn refused_features(
         &self,

@@ -14,7 +14,7 @@ impl Focus<'_> {
         let Some(topic) = self.topic_id() else { return };
         let real = self.own_real_members();
         for (arrives_us, due) in self.queue.iter() {
-            // The systems around Kafka have no place on the stage.
+            // The systems around Kafka are not drawn, so skip their messages.
             if let Due::Message(parcel) = due
                 && !matches!(
                     (parcel.from, parcel.to),

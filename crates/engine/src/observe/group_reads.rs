@@ -12,9 +12,9 @@ pub struct GroupReads {
     pub group: String,
     /// Whether it is a share group.
     pub is_share: bool,
-    /// Records that its application has finished, each counted once.
+    /// The number of distinct records that the group's application has processed.
     pub processed: u64,
-    /// Times that its application finished a record that it had finished before.
+    /// How often the application processed a record again.
     pub processed_again: u64,
     /// Records that the group will never read, including those of its retry topics.
     pub never_read: NeverRead,
@@ -23,7 +23,7 @@ pub struct GroupReads {
 }
 
 impl Focus<'_> {
-    /// All groups that read the topic: the consumer groups, then the share groups.
+    /// Returns the totals of each group that reads the topic: consumer groups first, then share groups.
     #[must_use]
     pub fn group_reads(&self) -> Vec<GroupReads> {
         let groups = self.groups().map(|focus| {
@@ -40,7 +40,8 @@ impl Focus<'_> {
         groups.chain(self.share_group_reads()).collect()
     }
 
-    /// Whether the group has got the record at an offset, or has passed an offset without a record for it.
+    /// Whether the group has received the record at this offset, or has passed the offset because it held no record to
+    /// deliver.
     #[must_use]
     pub fn has_handled(&self, partition: PartitionId, offset: Offset) -> bool {
         self.downstreams[self.group].handled.has(partition, offset)

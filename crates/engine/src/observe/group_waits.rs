@@ -1,4 +1,4 @@
-//! What a group has left waiting: how long, for want of which owner, and where that gets worse.
+//! How well a group keeps up: the longest latency, the time that partitions had no owner, and growing lag.
 
 use super::{Drain, Drains};
 use crate::base::Micros;
@@ -9,9 +9,10 @@ use crate::sim::Focus;
 pub struct GroupWaits {
     /// The longest time from `send()` to the end of processing, or until now for a record that still waits.
     pub longest_us: Micros,
-    /// The partition of that record, if it still waits.
+    /// The partition of the record behind `longest_us`, if that record is still unprocessed.
     pub still_waits_in: Option<u16>,
-    /// The partition with the most time without an owner since it first had one, and all of that time.
+    /// The partition that has been without an owner for the longest total time since its first assignment, and that
+    /// time.
     pub unowned: Option<(u16, Micros)>,
     /// How often the group has rebalanced.
     pub rebalances: u64,
@@ -20,7 +21,8 @@ pub struct GroupWaits {
 }
 
 impl Focus<'_> {
-    /// `None` for a group that has never had a consumer, beside other groups: no record waits for it.
+    /// Summarises how well the group has kept up. Returns `None` if it has never had a consumer and other groups exist,
+    /// because no record waits for it then.
     #[must_use]
     pub fn waits(self) -> Option<GroupWaits> {
         let latency = &self.reads().latency;
@@ -43,7 +45,7 @@ impl Focus<'_> {
             unowned: unowned
                 .filter(|row| row.unowned_us > 0)
                 .map(|row| (row.partition, row.unowned_us)),
-            // The first one forms the group.
+            // The first rebalance only forms the group, so it does not count.
             rebalances: self.history().map_or(0, |group| group.rebalanced.saturating_sub(1)),
             growing: self.drain().into_iter().filter(grows).collect(),
         })

@@ -2,19 +2,20 @@
 
 use crate::sim::Focus;
 
-/// How a topic is doing.
+/// A summary of a topic's availability and replication.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct TopicHealth {
     /// Number of partitions.
     pub partitions: u16,
-    /// Partitions that cannot be written to (see `Outage`).
+    /// The number of partitions that cannot be written to (see `Outage`).
     pub unwritable: u16,
     /// Partitions with a replica that is not in sync.
     pub under_replicated: u16,
 }
 
 impl Focus<'_> {
-    /// How the topic is doing. Much cheaper than a [view](Self::view).
+    /// Counts the topic's partitions, and those that are unwritable or under-replicated. Much cheaper than a
+    /// [view](Self::view).
     #[must_use]
     pub fn health(&self) -> TopicHealth {
         let mut health = TopicHealth::default();

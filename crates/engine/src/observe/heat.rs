@@ -1,11 +1,11 @@
-//! Heat: load divided by capacity over the last seconds, in thousandths.
+//! Utilisation ("heat"): load divided by capacity over the last seconds, in thousandths.
 
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{BrokerId, Micros, PartitionId};
 use crate::server::broker::{Broker, Capacity};
 use crate::sim::Focus;
 
-/// Load per second.
+/// Throughput in records and in bytes.
 #[derive(Debug, Clone, Copy, Default)]
 struct Load {
     records_per_s: u64,
@@ -34,12 +34,14 @@ impl Focus<'_> {
         })
     }
 
-    /// The share of the leader's capacity that a partition needs.
+    /// Returns the share of the leader's capacity that a partition needs, in thousandths. `None` without a leader or a
+    /// capacity limit.
     pub(crate) fn partition_heat(&self, partition: PartitionId, leader: Option<BrokerId>) -> Option<u32> {
         heat(self.broker(leader?)?.capacity(), self.load(partition))
     }
 
-    /// The load on a broker divided by its capacity. Counts the records of all topics, as leader and as follower.
+    /// Returns a broker's load divided by its capacity, in thousandths, or `None` without a limit. Counts all topics,
+    /// as leader and as follower.
     pub(crate) fn broker_heat(&self, broker: &Broker) -> Option<u32> {
         let capacity = broker.capacity();
         if !capacity.is_limited() {
@@ -56,7 +58,8 @@ impl Focus<'_> {
         heat(capacity, all)
     }
 
-    /// The load on a consumer's partitions divided by the rate at which it can process records.
+    /// Returns the load on a consumer's partitions divided by its processing capacity, in thousandths. `None` if
+    /// processing takes no time.
     pub(crate) fn consumer_heat(&self, app: &ConsumerApp) -> Option<u32> {
         let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
         let owned = app

@@ -1,14 +1,15 @@
-//! The cost of reading a subject as a whole: totals that are summed from partial counts.
+//! The cost of aggregating a subject (the entity that records are about) whose total is split into partial counts.
 
 use crate::base::KeyId;
 use crate::sim::Focus;
 
-/// Totals of one subject, and the number of places that they come from.
+/// The totals of one subject (the entity that records are about), and how many partial counts and partitions they come
+/// from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct MergedSubject {
-    /// The subject.
     pub subject: KeyId,
-    /// Records sent about it.
+    /// The number of records sent about the subject.
     pub sent: u64,
     /// Records of the subject that were processed.
     pub processed: u64,
@@ -16,11 +17,11 @@ pub struct MergedSubject {
     pub aggregate: u64,
     /// Number of partial counts, and so of reads, that the total needs.
     pub partials: u32,
-    /// Partitions that its records went to. Tracked for the first 4 096 subjects.
+    /// The number of partitions that the subject's records went to. Tracked only for the first 4 096 subjects.
     pub partitions: u32,
     /// Records that were processed after a later one.
     pub out_of_order: u64,
-    /// Records that the merge step holds.
+    /// The number of the subject's records that order repair is holding back.
     pub held: u64,
 }
 
@@ -43,7 +44,7 @@ impl Focus<'_> {
         merged.collect()
     }
 
-    /// The totals of one subject.
+    /// Returns the totals of one subject, or `None` if the topic has no counters for it.
     #[must_use]
     pub fn merged_subject(&self, subject: KeyId) -> Option<MergedSubject> {
         let counted = self.writes().subjects.get(subject.index())?;

@@ -1,4 +1,4 @@
-//! Reads a world: snapshots as plain data, and the catalogue of measures.
+//! Read-only access to a world: snapshots as plain data, and the catalogue of metrics.
 //!
 //! **Invariant:** observing changes nothing. A run is the same whether or not it is watched.
 

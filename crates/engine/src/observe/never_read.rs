@@ -1,7 +1,7 @@
-//! Finds the records that a group has left behind.
+//! Finds the records that a group has passed and will never read.
 //!
 //! The offsets tell where to look, and the identity of a record decides. A record at a skipped offset is not missed if
-//! the group has got it from another offset, from a retry topic, or in the other region.
+//! the group has received it from another offset, from a retry topic, or in the other region.
 
 use crate::apps::application::{NeverRead, Role, Sink};
 use crate::base::{NodeId, Offset, PartitionId, grown};
@@ -10,13 +10,14 @@ use crate::log::Log;
 use crate::sim::Focus;
 use std::ops::Range;
 
-/// The most records that one search reads, because a page searches for each picture. Further ones count by offset.
+/// The maximum number of records that one search reads, because the UI searches on every redraw. Beyond it, each
+/// skipped offset counts as a missed record.
 const MAX_READ: u64 = 50_000;
 
 /// The records that a group will never read.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Missed {
-    /// By partition of the topic.
+    /// The missed records of each partition of the topic, by partition index.
     pub(crate) partitions: Vec<NeverRead>,
     /// The missed records in the group's retry topics.
     pub(crate) in_retry_topics: NeverRead,
@@ -30,19 +31,19 @@ impl Missed {
     }
 }
 
-/// One search, over all topics and regions that have the same records.
+/// The state of one search for missed records, across all topics and regions that hold the same records.
 struct Search<'w> {
-    /// What the group has processed, by region.
+    /// The records that the group has processed, for each region.
     processed: [Option<&'w Sink>; 2],
     /// The records that are counted already.
     counted: Sink,
-    /// How many more records it may read.
+    /// How many more records the search may read.
     budget: u64,
 }
 
 impl<'w> Focus<'w> {
-    /// The records that the group has passed without processing them, skipping them on purpose, or sending them on.
-    /// Each counts once.
+    /// Finds the records that the group has passed although it neither processed, deliberately skipped nor forwarded
+    /// them. Each counts once.
     pub(crate) fn missed(self) -> Missed {
         self.missed_within(MAX_READ)
     }
@@ -78,8 +79,8 @@ impl<'w> Focus<'w> {
         missed
     }
 
-    /// The deleted offsets that the group has not reached yet. It will never read them, but they count as
-    /// [missed](Self::missed) only when it has passed them. A group that has never read the topic has none.
+    /// Counts the deleted offsets that the group has not reached yet. The group will never read them, but they count as
+    /// [missed](Self::missed) only once it has passed them. Returns 0 if the group has never read the topic.
     #[must_use]
     pub fn deleted_unread(self) -> u64 {
         let (name, handled) = (self.group().name(), &self.downstreams[self.group].handled);
@@ -107,7 +108,8 @@ impl<'w> Focus<'w> {
         let reset_to = self.downstreams[self.group].handled.reset_to(id);
         let coordinator = self.group_named(group).map(|(_, group)| group);
         let resumes = match self.committed_by(group, coordinator, id) {
-            // A committed offset that is deleted leads nowhere, so the reset holds before the next commit.
+            // A committed offset before the log start is out of range, so the reset position applies until the next
+            // commit.
             Some(committed) if committed < log_start => committed.max(reset_to),
             committed => committed.unwrap_or(reset_to),
         };
@@ -116,8 +118,8 @@ impl<'w> Focus<'w> {
         owner.map_or(resumes, |owned| owned.processed.min(resumes))
     }
 
-    /// The partition as its owner sees it, if the owner has a position. If two consumers claim the partition, the one
-    /// with the later generation.
+    /// Returns the owner's state for the partition, if the owner has a position. If two consumers claim the partition,
+    /// the one with the later generation wins.
     fn placed_owner(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
         let running = self
             .consumers_of(group)
@@ -140,7 +142,8 @@ impl Search<'_> {
             .map(|(_, log)| log);
         let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
         let reset_to = handled.reset_to(id);
-        // A translated offset passes all that the group has read in the other region, so offsets tell nothing there.
+        // In a remote topic, a translated offset skips everything that the group read in the other region, so gaps in
+        // the offsets prove nothing.
         let is_copy = role == Role::Main && focus.setup.systems.regions.is_copy(&focus.topic().name);
         let by_offset = |offsets: Range<Offset>| NeverRead {
             records: if is_copy { 0 } else { length(&offsets) },
@@ -154,7 +157,7 @@ impl Search<'_> {
             return handled.gaps(id, next).into_iter().map(by_offset).sum();
         };
         let mut parts = Vec::new();
-        // The newest first, because a failover can only miss those.
+        // Read the newest gaps first, because a failover can only miss the newest records.
         for gap in handled.gaps(id, next).into_iter().rev() {
             let end = gap.end.min(log.end().max(gap.start));
             let from = gap.start.max(log.start()).max(end.saturating_sub(self.budget)).min(end);
@@ -181,7 +184,7 @@ impl Search<'_> {
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
-            // A dead letter that was sent back has left this topic before, and must be read all the same.
+            // A redriven dead letter was forwarded from this topic before, but must still be read again.
             let is_redriven = role == Role::Main && !entry.batch.headers().is_empty();
             let passed_on =
                 [handled.skipped(id.topic), handled.sent_on(id.topic)].map(|set| set.filter(|_| !is_redriven));

@@ -1,23 +1,24 @@
-//! The copies of the metadata log, as DescribeQuorum shows them (KIP-595).
+//! The replicas of the metadata log, as DescribeQuorum shows them (KIP-595).
 
 use crate::base::{BrokerId, Micros};
 use crate::sim::World;
 
-/// A node with a copy of the metadata log.
+/// A node with a replica of the metadata log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct QuorumReplica {
     /// The node's `node.id`.
     pub id: u32,
-    /// The end of its copy; -1 before its first fetch from this leader.
+    /// The replica's log end offset; -1 before its first fetch from this leader.
     pub log_end: i64,
-    /// The time of its last fetch.
+    /// The time of the replica's last fetch; `None` before its first fetch from this leader.
     pub fetched_us: Option<Micros>,
-    /// `Leader`, `Follower` or `Observer`.
+    /// The replica's role: `Leader`, `Follower` or `Observer`.
     pub status: &'static str,
 }
 
 impl World {
-    /// The leader first, then the followers, then the brokers that only observe. `None` without a leader.
+    /// Lists the replicas of the metadata log: the leader, then the followers, then the observing brokers. `None`
+    /// without a leader.
     #[must_use]
     pub fn quorum_replicas(&self) -> Option<Vec<QuorumReplica>> {
         let (leader, setup) = (self.quorum_leader()?, self.setup());

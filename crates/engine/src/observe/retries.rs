@@ -10,16 +10,16 @@ use crate::server::coordinator::Group;
 use crate::sim::Focus;
 use crate::trace::RetryCounters;
 
-/// Records that failed, by the place where they are now.
+/// A group's failed records, by the retry topic or DLQ that holds them now.
 #[derive(Debug, Clone, Default)]
 pub struct RetriesView {
     /// The retry topics, ascending.
     pub tiers: Vec<TierView>,
-    /// The dead letters that a consumer holds, in order of arrival; the first [`RetriesView::LISTED`].
+    /// The first [`RetriesView::LISTED`] dead letters that the DLQ's consumers have fetched, in order of arrival.
     pub dead_letters: Vec<FailedView>,
     /// Number of records in the DLQ that were not redriven, fetched or not.
     pub dead: u64,
-    /// Sums over the run.
+    /// The failure and retry counters for the whole run.
     pub counters: RetryCounters,
 }
 
@@ -51,16 +51,16 @@ pub struct TierView {
     pub first: Vec<FailedView>,
 }
 
-/// A failed record at its current place.
+/// A failed record in a retry topic or the DLQ.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)] // Plain data.
 pub struct FailedView {
-    /// The record's partition.
+    /// The record's partition in the retry topic or the DLQ.
     pub partition: u16,
-    /// The record's offset.
+    /// The record's offset in the retry topic or the DLQ.
     pub offset: Offset,
-    /// The record's key.
     pub key: Option<KeyId>,
-    /// The subject of the record.
+    /// The entity that the record is about, with or without a key.
     pub subject: KeyId,
     /// Sequence number within the subject, from 1.
     pub sequence: u32,
@@ -82,12 +82,12 @@ pub struct EffectMetrics {
     /// Records that the group has passed without an effect and will never read: no consumer of the group holds them any
     /// more.
     pub lost: u64,
-    /// Lost records that `auto.offset.reset` skipped.
+    /// The part of `lost` that `auto.offset.reset` skipped.
     pub skipped_by_reset: u64,
 }
 
 impl Focus<'_> {
-    /// The records that failed, and their current places.
+    /// Returns the group's failed records, by the retry topic or DLQ that holds them now.
     #[must_use]
     pub fn retries(&self) -> RetriesView {
         let mut view = RetriesView {
@@ -122,7 +122,8 @@ impl Focus<'_> {
         view
     }
 
-    /// The records that block their partition now, because their copy cannot be written. Each has its consumer.
+    /// Returns the records that block their partition because the write to the retry topic or DLQ fails, each with its
+    /// consumer.
     #[must_use]
     pub fn failed_retry_writes(&self) -> Vec<(NodeId, FailedRetryWrite)> {
         let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
@@ -198,7 +199,8 @@ impl Focus<'_> {
         self.group_named(&self.group().name_for(role)).map(|(_, group)| group)
     }
 
-    /// For each partition of a role's topic: the first unfinished offset, and the end of the log.
+    /// Returns the first unfinished offset and the log end offset of each partition that the consumers with `role`
+    /// read.
     fn waiting_for(&self, role: Role) -> impl Iterator<Item = (PartitionId, Offset, Offset)> {
         let group = self.group_for(role);
         self.partitions_for(role).map(move |id| {
@@ -209,8 +211,8 @@ impl Focus<'_> {
         })
     }
 
-    /// The number of records between two offsets of a retry topic or of the dead letters. Markers and aborted records
-    /// have offsets, too.
+    /// Counts the records between two offsets of a retry topic or the DLQ. Transaction markers and aborted records take
+    /// up offsets, but do not count.
     fn copies(&self, id: PartitionId, from: Offset, end: Offset) -> u64 {
         let has_transactions = self.group().application.has_transactions();
         let Some(log) = self.leader_replica(id).filter(|_| has_transactions).map(Replica::log) else {

@@ -8,8 +8,8 @@ use crate::sim::Focus;
 use crate::wire::IsolationLevel;
 use std::collections::BTreeSet;
 
-/// What has become of an unprocessed record at one offset. A duplicate is at several offsets, and counts in the first
-/// of these classes that one of them has.
+/// The outcome of an unprocessed record at one offset. A duplicate has several offsets, and counts once, as the
+/// earliest variant that any of them has.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Class {
     Waiting,
@@ -21,9 +21,10 @@ enum Class {
 }
 
 impl Focus<'_> {
-    /// Accounts for each record of the topic in a share group. `group` is an index into the topic's `share.groups`.
+    /// Counts the topic's records by their outcome in a share group. `group` is an index into the topic's
+    /// `share.groups`.
     ///
-    /// This reads the whole topic, so it is too slow for each frame of a picture.
+    /// This reads the whole topic, so it is too slow to call on every frame.
     ///
     /// # Panics
     /// If the topic has no such share group.

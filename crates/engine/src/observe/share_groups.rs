@@ -6,10 +6,10 @@ use crate::server::share::{RecordState, ShareGroup, SharePartition};
 use crate::sim::{Focus, ProcessState};
 use std::ops::Range;
 
-/// A share group, as its coordinator and the partitions' leaders have it.
+/// A snapshot of a share group, as its coordinator and the partition leaders see it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ShareGroupView {
-    /// `group.id`.
+    /// The group's `group.id`.
     pub id: String,
     /// The broker that coordinates the group.
     pub coordinator: Option<BrokerId>,
@@ -23,18 +23,18 @@ pub struct ShareGroupView {
 
 /// A share consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareMemberView {
-    /// The consumer's node.
     pub node: NodeId,
-    /// State of its process.
+    /// The state of the consumer's process.
     pub process: ProcessState,
-    /// Whether the coordinator counts it as a member.
+    /// Whether the coordinator counts the consumer as a member.
     pub is_member: bool,
-    /// The partitions assigned to it. Other members can have them, too.
+    /// The partitions assigned to the consumer. Other members can have them, too.
     pub partitions: Vec<u16>,
-    /// Records that it has acquired and not processed.
+    /// The number of records that the consumer has acquired but not processed.
     pub holds: u64,
-    /// Whether its application is processing a record.
+    /// Whether the consumer's application is processing a record.
     pub busy: bool,
     /// Whether the consumer has closed.
     pub closed: bool,
@@ -47,7 +47,7 @@ pub struct SharePartitionView {
     pub partition: u16,
     /// Share-partition start offset: all records before it are acknowledged or archived.
     pub start: Offset,
-    /// End of the window: no record from here on was ever acquired.
+    /// The end of the in-flight window: no record at or after this offset was ever acquired.
     pub end: Offset,
     /// Records below the high watermark that are not finished.
     pub lag: u64,
@@ -57,18 +57,17 @@ pub struct SharePartitionView {
     pub available: u32,
     /// Records between start and end that are finished, but come after an unfinished one.
     pub finished: u32,
-    /// The first records of the window, at most [`SharePartitionView::SHOWN`].
+    /// The first records of the in-flight window, at most [`SharePartitionView::SHOWN`].
     pub records: Vec<SharedRecordView>,
 }
 
-/// A record between the start and the end of the window.
+/// A record in the in-flight window of a share partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct SharedRecordView {
-    /// The record's offset.
     pub offset: Offset,
-    /// The record's state.
     pub state: RecordState,
-    /// Delivery count.
+    /// How often the record has been delivered.
     pub delivery_count: u16,
     /// The member that has acquired the record, or the last one that had.
     pub member: NodeId,

@@ -7,7 +7,7 @@ use crate::log::LogEntry;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 
-/// What the service's database and its topic have.
+/// A comparison of the rows in the service's database with the events in its topic.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DatabaseAgreement {
     /// Rows in the database.
@@ -16,16 +16,16 @@ pub struct DatabaseAgreement {
     pub events: u64,
     /// Rows without an event.
     pub only_in_database: u64,
-    /// The part of `only_in_database` whose events are neither on their way, nor deleted by retention or compaction.
+    /// The part of `only_in_database` whose events are neither in flight nor deleted by retention or compaction.
     pub missing_events: u64,
     /// Events without a row.
     pub only_in_kafka: u64,
-    /// Events that are in the topic again.
+    /// Duplicate events in the topic.
     pub repeated: u64,
 }
 
 impl DatabaseAgreement {
-    /// The time in which the event of a new row counts as on its way.
+    /// The grace period after a row is written, during which its event counts as in flight and not as missing.
     pub const ON_ITS_WAY_US: Micros = 5_000_000;
 }
 
@@ -71,7 +71,8 @@ impl World {
         })
     }
 
-    /// The move from RabbitMQ to Kafka, and the messages that have had no effect so far.
+    /// Returns the migration from RabbitMQ to Kafka, and the number of messages that have had no effect yet. `None`
+    /// without a migration.
     #[must_use]
     pub fn migration(&self) -> Option<(&Migration, u64)> {
         let Focus { topic, group, .. } = self.beside_other_brokers();
@@ -87,7 +88,7 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// The log of each partition: that of its leader, or else the longest on any disk.
+    /// Returns one replica of each partition: the leader's, or without a leader the one with the longest log.
     pub fn longest_logs(self) -> impl Iterator<Item = &'w Replica> {
         (0..self.partition_count()).filter_map(move |index| {
             let partition = self.topic_id()?.partition_at(index);
@@ -103,13 +104,13 @@ impl<'w> Focus<'w> {
         })
     }
 
-    /// Whether retention or compaction has deleted that record.
+    /// Whether retention or compaction has deleted the record with this subject and sequence number.
     #[must_use]
     pub fn has_expired(self, subject: KeyId, sequence: u32) -> bool {
         self.writes().identities.expired.contains(subject, sequence)
     }
 
-    /// The sums of the group's stream application.
+    /// The metrics of the group's stream application, summed over its consumers.
     #[must_use]
     pub fn stream(self) -> StreamMetrics {
         self.downstreams[self.group].stream
@@ -121,7 +122,8 @@ impl<'w> Focus<'w> {
         self.downstreams[self.group].is_down()
     }
 
-    /// The consumers that the group should have, with their numbers.
+    /// Returns the applications of the consumers that the group should have, running or not, each with its consumer
+    /// number.
     pub fn own_apps(self) -> impl Iterator<Item = (u8, &'w ConsumerApp)> {
         let world = self.world();
         world.members[self.group]
@@ -129,7 +131,8 @@ impl<'w> Focus<'w> {
             .filter_map(move |number| Some((*number, world.consumer_app(*number)?)))
     }
 
-    /// The counts of a subject in each store that has it, or the counts of all subjects.
+    /// Returns the non-zero counts in the state stores of the group's live consumers, one per store. Each is the count
+    /// for `subject`, or the store's total if that is `None`.
     pub fn counts(self, subject: Option<KeyId>) -> impl Iterator<Item = u64> {
         let running = self
             .own_apps()
@@ -138,7 +141,8 @@ impl<'w> Focus<'w> {
         stores.map(move |store| store.total(subject)).filter(|count| *count > 0)
     }
 
-    /// What the group has processed of the topic.
+    /// Returns the sink that tracks which of the topic's records the group has processed. `None` if the group does not
+    /// read the topic.
     pub(crate) fn applied(self) -> Option<&'w Sink> {
         let index = self
             .setup

@@ -7,7 +7,7 @@ use crate::sim::World;
 use crate::wire::TransactionalId;
 
 impl World {
-    /// ListTransactions: all transactional ids, as the running coordinators have them.
+    /// Lists all transactional ids that the running coordinators know, with their metadata, like ListTransactions.
     pub fn transactions(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
         let running = self.brokers().filter(|broker| self.is_there(broker.id().into()));
         running.flat_map(|broker| {
@@ -22,8 +22,8 @@ impl World {
         self.image().leader(partition_of(id, TRANSACTIONS_TOPIC, self.image())?)
     }
 
-    /// The living producer with a transactional id: a producer of a topic, or that of a consumer's application. Of
-    /// several, the one that has fenced the others.
+    /// Returns the live producer with this transactional id, of the workload or of a consumer application. If there are
+    /// several, returns the one that has fenced the others.
     #[must_use]
     pub fn transaction_owner(&self, id: &str) -> Option<NodeId> {
         let producers = (1..).map(NodeId::Producer).zip(self.nodes.producers.iter().map(Some));

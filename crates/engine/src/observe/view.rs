@@ -11,7 +11,7 @@ use crate::sim::{CutView, ProcessState};
 use crate::wire::QuorumRole;
 use std::sync::Arc;
 
-/// One moment of a run, seen from one topic and one group.
+/// A snapshot of a run, limited to one topic and with one of its groups in focus.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ClusterView {
     /// Time of the snapshot.
@@ -20,7 +20,7 @@ pub struct ClusterView {
     pub partitions: Vec<PartitionView>,
     /// The brokers, ascending.
     pub brokers: Vec<BrokerView>,
-    /// The brokers' ids, for texts.
+    /// Maps broker numbers to the ids that are shown to users.
     pub broker_ids: BrokerIds,
     /// The replicas, by partition and then in the order of assignment.
     pub replicas: Vec<ReplicaView>,
@@ -28,14 +28,14 @@ pub struct ClusterView {
     pub controllers: Vec<ControllerView>,
     /// The leader of the quorum, if a majority follows it. `None` means that no partition can get a new leader.
     pub active_controller: Option<u8>,
-    /// The cuts of the network, as the commands named them.
+    /// The network partitions, as the commands specified them.
     pub cuts: Vec<CutView>,
     /// The producers, ascending.
     pub producers: Vec<ProducerView>,
-    /// The consumers, ascending, including those that have crashed or ended and can be restarted. Without those that
-    /// were closed because their group was made smaller.
+    /// The consumers, ascending, including those that have crashed or ended and can be restarted. Excludes those that
+    /// were closed when their group was scaled down.
     pub consumers: Vec<ConsumerView>,
-    /// The group of the focus.
+    /// The group in focus.
     pub group: GroupView,
     /// The topic's groups, then those that read their retry topics and dead-letter topics.
     pub groups: Vec<GroupView>,
@@ -43,10 +43,10 @@ pub struct ClusterView {
 
 /// A partition of the topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct PartitionView {
     /// Index of the partition.
     pub index: u16,
-    /// The leader.
     pub leader: Option<BrokerId>,
     /// Leader epoch: the number of leader changes.
     pub leader_epoch: LeaderEpoch,
@@ -73,17 +73,17 @@ pub struct PartitionView {
     pub adding: Vec<BrokerId>,
     /// Replicas that the reassignment removes.
     pub removing: Vec<BrokerId>,
-    /// Since when no write can succeed, because there is no live leader, or too few in-sync replicas for acks=all.
-    /// `None` while the partition is writable.
+    /// The time since which no write can succeed, for lack of a live leader or of in-sync replicas for acks=all. `None`
+    /// while the partition is writable.
     pub unavailable_since_us: Option<Micros>,
     /// Records sent to the partition.
     pub sent: u64,
-    /// Share of all records of the run, in thousandths.
+    /// The partition's share of all records sent to the topic, in thousandths.
     pub share_permille: u32,
-    /// Share of the records of the last seconds, in thousandths.
+    /// The partition's share of the records sent in the last seconds, in thousandths.
     pub recent_permille: u32,
-    /// The most frequent keys and their counts, in descending order, at most eight. For records without keys, their
-    /// subjects.
+    /// The most frequent keys and their counts, in descending order, at most eight. A record without a key counts under
+    /// its subject.
     pub top: Vec<(KeyId, u64)>,
     /// The leader's high watermark less the group's committed offset.
     pub lag: u64,
@@ -95,11 +95,11 @@ pub struct PartitionView {
     pub heat_permille: Option<u32>,
     /// The committed offset of the group: the next record to read after a restart. `None` if there is none.
     pub committed: Option<Offset>,
-    /// The next record that its owner in the group will process. `None` without an owner, as during a rebalance.
+    /// The offset that the partition's owner will process next. `None` without an owner, as during a rebalance.
     pub position: Option<Offset>,
-    /// The offsets from there on that workers have begun, ascending.
+    /// The offset ranges from `position` on that the consumer's workers have started, ascending.
     pub begun: Vec<std::ops::Range<Offset>>,
-    /// How many of those are finished. They do not count as unprocessed.
+    /// The number of offsets in `begun` that are already finished. These do not count as unprocessed.
     pub finished_ahead: u64,
     /// Records per second sent to the partition, averaged over the last seconds.
     pub in_per_s: u32,
@@ -109,14 +109,13 @@ pub struct PartitionView {
 
 /// A broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct BrokerView {
-    /// Id of the broker.
     pub id: BrokerId,
-    /// Rack of the broker.
     pub rack: Option<String>,
     /// Whether the broker is registered and not fenced.
     pub unfenced: bool,
-    /// State of its process.
+    /// The state of the broker's process.
     pub process: ProcessState,
     /// Time of the last change of `process`.
     pub process_since_us: Micros,
@@ -126,17 +125,17 @@ pub struct BrokerView {
     pub disk_bytes_per_s: Option<u64>,
     /// When the authoritative controller last received a heartbeat or a registration from the broker.
     pub heard_us: Option<Micros>,
-    /// Number of the topic's partitions that it leads.
+    /// The number of the topic's partitions that the broker leads.
     pub leads: u32,
     /// Whether the broker is the group's coordinator.
     pub coordinates: bool,
-    /// acks=all produce requests that wait for followers.
+    /// The number of acks=all produce requests that wait for followers.
     pub parked_produces: u32,
-    /// Fetch requests that wait for records.
+    /// The number of fetch requests that wait for records.
     pub parked_fetches: u32,
-    /// Requests that wait for an earlier one on the same connection.
+    /// The number of requests queued behind an earlier one on the same connection.
     pub held: u32,
-    /// Times of its last heartbeats, the newest first, at most nine.
+    /// The times of the broker's last heartbeats, newest first, at most nine.
     pub heartbeats_us: Vec<Micros>,
     /// Load on the broker, as leader and as follower, divided by its capacity, in thousandths; `None` without a limit.
     pub heat_permille: Option<u32>,
@@ -163,7 +162,7 @@ pub struct ReplicaView {
     pub log_end: Offset,
     /// The high watermark that the broker knows.
     pub high_watermark: Offset,
-    /// The offset from which the log differs from the leader's. The replica will delete the records from there on.
+    /// The offset at which the log diverges from the leader's. The replica will truncate to it.
     pub parts_at: Offset,
     /// The last records, the oldest first, at most [`ReplicaView::LAST`].
     pub last: Vec<RecordView>,
@@ -191,15 +190,15 @@ pub struct ControllerView {
     pub number: u8,
     /// The broker that shares its process.
     pub with_broker: Option<BrokerId>,
-    /// State of its process.
+    /// The state of the controller's process.
     pub process: ProcessState,
     /// The controller's role in the quorum, as it sees itself.
     pub role: QuorumRole,
     /// The controller's quorum epoch.
     pub epoch: QuorumEpoch,
-    /// End offset of its metadata log.
+    /// The end offset of the controller's metadata log.
     pub log_end: Offset,
-    /// High watermark of its metadata log.
+    /// The high watermark of the controller's metadata log.
     pub high_watermark: Offset,
 }
 
@@ -210,27 +209,26 @@ impl ReplicaView {
 
 /// A record in a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct RecordView {
-    /// The record's offset.
     pub offset: Offset,
-    /// The record's key.
     pub key: Option<KeyId>,
-    /// The subject of the record.
+    /// The entity that the record is about, with or without a key.
     pub subject: KeyId,
     /// Sequence number within the subject, from 1.
     pub sequence: u32,
-    /// Text of the record.
+    /// The id of the value's text, if one was given.
     pub value: Option<ValueId>,
     /// Time of `send()`.
     pub sent_us: Micros,
-    /// Whether its producer treats the record as stored, as far as `acks` tells.
+    /// Whether the producer considers the record stored, according to its `acks` setting.
     pub acknowledged: bool,
 }
 
 /// A producer.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ProducerView {
-    /// The producer's node.
     pub node: NodeId,
     /// Records in the accumulator.
     pub waiting: u64,
@@ -244,18 +242,18 @@ pub struct ProducerView {
     pub last: Option<LastSentView>,
     /// Bytes used of `buffer.memory`.
     pub buffered_bytes: u64,
-    /// Until when the producer is throttled, because it exceeded its quota. `None` if it is not.
+    /// The time until which the producer is throttled for exceeding its quota. `None` if it is not throttled.
     pub throttled_until_us: Option<Micros>,
 }
 
 /// The last record that a producer sent, and its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct LastSentView {
     /// Time of `send()`.
     pub at_us: Micros,
-    /// The record's key.
     pub key: Option<KeyId>,
-    /// The subject of the record.
+    /// The entity that the record is about, with or without a key.
     pub subject: KeyId,
     /// The partition that the partitioner or the application chose.
     pub partition: u16,
@@ -263,36 +261,35 @@ pub struct LastSentView {
 
 /// A consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ConsumerView {
-    /// The consumer's node.
     pub node: NodeId,
     /// The `client.id` of a real client; `None` for a simulated consumer.
     pub client_id: Option<Arc<str>>,
-    /// The consumer's group.
     pub group: GroupId,
-    /// State of its process.
+    /// The state of the consumer's process.
     pub process: ProcessState,
     /// Time of the last change of `process`.
     pub process_since_us: Micros,
-    /// The generation of its membership; `None` if it is not a member.
+    /// The consumer's group generation; `None` if it is not a member.
     pub generation: Option<u32>,
-    /// Whether its application hangs: it does not call `poll()`, but heartbeats continue.
+    /// Whether the consumer's application hangs: it does not call `poll()`, but heartbeats continue.
     pub stalled: bool,
     /// Processing time per record, if a command has changed it for this consumer.
     pub slow_us: Option<Micros>,
-    /// A short description of its current activity.
+    /// A short label for the consumer's current state.
     pub state: &'static str,
-    /// The partitions that it owns.
+    /// The partitions of the topic that the consumer owns.
     pub owned: Vec<OwnedView>,
-    /// Number of partitions that it owns in other topics.
+    /// The number of partitions that the consumer owns in other topics.
     pub owned_elsewhere: usize,
-    /// Lag of its partitions, relative to its committed offsets.
+    /// The total lag of the consumer's partitions, measured from the committed offsets.
     pub lag: u64,
-    /// Whether its application is processing a record.
+    /// Whether the consumer's application is processing a record.
     pub busy: bool,
-    /// What each of its workers has in hand. Empty without workers.
+    /// The current task of each of the consumer's workers; `None` for an idle one. Empty without workers.
     pub workers: Vec<Option<WorkerTask>>,
-    /// Load on its partitions divided by the rate at which it can process records, in thousandths; `None` if processing
+    /// The load on the consumer's partitions divided by its processing capacity, in thousandths; `None` if processing
     /// takes no time.
     pub heat_permille: Option<u32>,
 }
@@ -313,9 +310,9 @@ pub struct OwnedView {
 /// A consumer group.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct GroupView {
-    /// `group.id`.
+    /// The group's `group.id`.
     pub id: String,
-    /// State at the coordinator, by Kafka's name; empty before the group has a coordinator.
+    /// The group's state as Kafka names it, such as `Stable`; empty before the group has a coordinator.
     pub state: &'static str,
     /// Generation of the group.
     pub generation: u32,
@@ -331,22 +328,22 @@ pub struct GroupView {
     pub partitions: Vec<GroupPartitionView>,
     /// Number of rebalances that have begun.
     pub rebalances: u64,
-    /// Records of the topic that its application has processed; 0 for the group of a retry topic.
+    /// The number of the topic's records that the group's application has processed; 0 for the group of a retry topic.
     pub processed: u64,
 }
 
 /// A member of a group at its coordinator.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct MemberView {
     /// The consumer's number.
     pub consumer: u8,
     /// The `client.id` of a real client; `None` for a simulated consumer.
     pub client_id: Option<Arc<str>>,
-    /// The member id.
     pub id: MemberId,
     /// `group.instance.id` of a static member.
     pub instance_id: Option<InstanceId>,
-    /// The partitions of the topic assigned to it, ascending.
+    /// The partitions of the topic that are assigned to the member, ascending.
     pub assigned: Vec<u16>,
 }
 
@@ -372,7 +369,7 @@ pub struct GroupPartitionView {
 /// A batch in flight between two nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Flight {
-    /// The event that sent the batch. Identifies the flight until it arrives.
+    /// The id of the event that sent the batch. Identifies the batch while it is in flight.
     pub id: u64,
     /// The sender.
     pub from: NodeId,
@@ -397,7 +394,7 @@ impl Flight {
     pub const SHOWN: usize = 6;
 }
 
-/// The kind of a flight.
+/// The route on which a batch travels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FlightKind {
     /// From a producer to a leader.

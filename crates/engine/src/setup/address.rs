@@ -1,12 +1,13 @@
-//! Which topic or group a command or a setting is for. A name in front says it: `payments/acks`. Without a name it is
-//! the first of the list, so that a run with one topic and one group needs no names.
+//! Resolves which topic or group a command or a setting is for. A name prefix selects it: `payments/acks`. Without a
+//! prefix it is the first of the list, so that a run with one topic and one group needs no names.
 
 use super::Setup;
 use crate::base::{Micros, Scope};
 use crate::trace::Command;
 
 impl Setup {
-    /// The index of the topic or group that has this name in front. `None` if there is none of that name.
+    /// Returns the index of the topic or group that a name prefix selects, or 0 without a prefix. `None` if the name is
+    /// unknown.
     #[must_use]
     pub fn addressee(&self, scope: Scope, name: Option<&str>) -> Option<usize> {
         name.map_or(Some(0), |name| {
@@ -14,19 +15,19 @@ impl Setup {
         })
     }
 
-    /// The name that has to stand in front to reach the topic or group with that index.
+    /// Returns the name prefix that selects the topic or group at `index`. `None` for the first, which needs no prefix.
     #[must_use]
     pub fn address(&self, scope: Scope, index: usize) -> Option<&str> {
         (index > 0).then(|| self.names(scope)[index])
     }
 
-    /// The name of the topic or group that is meant where no name stands in front.
+    /// Returns the name of the first topic or group, which is selected when there is no name prefix.
     #[must_use]
     pub fn default_name(&self, scope: Scope) -> &str {
         self.names(scope)[0]
     }
 
-    /// The command for the topic or the group with that index.
+    /// Returns `command` addressed to the topic or group at `index`.
     #[must_use]
     pub fn addressed(&self, command: Command, index: usize) -> Command {
         match self.address(command.fact().scope(), index) {
@@ -35,7 +36,8 @@ impl Setup {
         }
     }
 
-    /// The commands of the script that have no name in front or that of a topic, as far as they reach this topic.
+    /// Returns the script's commands for this topic, with their times and without their name prefix. Commands without a
+    /// prefix count for the first topic.
     pub fn commands_for(&self, topic: usize) -> impl Iterator<Item = (Micros, &Command)> {
         self.commands.iter().filter_map(move |(at, command)| {
             let (name, command) = command.split();

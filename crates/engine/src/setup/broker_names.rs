@@ -1,24 +1,25 @@
-//! Actions in a cluster whose brokers have [ids of their own](BrokerIds): a text has ids, a command has places.
+//! Reads and writes actions for a cluster whose brokers have [custom ids](BrokerIds). The text of an action has these
+//! ids, while a command numbers the brokers from 1.
 
 use super::{ActionForm, parse_action, write_action};
 use crate::base::{BrokerId, BrokerIds, Limits};
 use crate::trace::Command;
 
-/// Reads an action for a cluster with that many brokers: `crash:b101`.
+/// Parses an action that names brokers by their ids, such as `crash:b101`, for a cluster of `brokers` brokers.
 ///
 /// # Errors
 ///
-/// Those of [`parse_action`], and a message if no broker has an id.
+/// Returns the errors of [`parse_action`], and a message for an id that no broker has.
 pub fn parse_action_for(text: &str, ids: &BrokerIds, brokers: u8) -> Result<Command, String> {
     if ids == BrokerIds::PLAIN {
         return parse_action(text);
     }
-    // The next ids may be those of brokers that are added. `check_nodes` knows that.
+    // Ids beyond the current brokers may belong to brokers that are added later. `check_nodes` checks that.
     let find = |id| ids.find(id, Limits::MAX_BROKERS).or_else(|_| ids.find(id, brokers));
     parse_action(&renumber(text, &|id| Ok(find(id)?.0.into()))?)
 }
 
-/// Writes an action, so that [`parse_action_for`] reads it again. `None` as for [`write_action`].
+/// Writes an action, so that [`parse_action_for`] reads it again. Returns `None` if [`write_action`] does.
 #[must_use]
 pub fn write_action_for(command: &Command, ids: &BrokerIds) -> Option<String> {
     renumber(&write_action(command)?, &|place| Ok(ids.of(BrokerId(place as u8)))).ok()
@@ -31,7 +32,7 @@ fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, String>) -> Result<St
     let pattern = ActionForm::named(name).next().map_or("", |form| form.pattern);
     for (value, place) in values.iter_mut().zip(pattern.split(':')) {
         let is_list = place == "{replicas}";
-        // A list where one node belongs is a mistake. It stays as it is, because the message quotes it.
+        // A list is invalid where a single node is expected. Leave it unchanged, because the error message quotes it.
         let is_one = ["{node}", "{broker}"].contains(&place) && !value.contains(',');
         if !is_list && !is_one && !["{from}", "{to}"].contains(&place) {
             continue;

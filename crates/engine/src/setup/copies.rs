@@ -33,7 +33,7 @@ impl Setup {
         own.map_or(original, |bytes| MaxBytes(Some(bytes.into())))
     }
 
-    /// The lowest of all limits for the size of a group's copies, in bytes.
+    /// Returns the lowest of all size limits on a group's retry records and dead letters, in bytes.
     pub(crate) fn lowest_retry_record_limit(&self, group: usize) -> u64 {
         let of_topic = |role| self.max_message_bytes_for(group, role).0;
         let roles = self.groups[group].side_roles().into_iter();

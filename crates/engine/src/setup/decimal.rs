@@ -30,7 +30,7 @@ pub fn format(value: u64, places: u32) -> String {
     format!("{whole}.{}", digits.trim_end_matches('0'))
 }
 
-/// Returns the first 40 characters of a text, for messages.
+/// Truncates a text to 40 characters and an ellipsis, for error messages.
 pub fn shorten(text: &str) -> String {
     const SHOWN: usize = 40;
     match text.char_indices().nth(SHOWN) {

@@ -32,15 +32,17 @@ config! {
         /// forever. It does not wait for records that could not be sent.
         #[setting(590, order.timeout.ms, Consumers, millis(1, HOUR_MS))]
         pub order_timeout_us: Micros = 30_000_000,
-        /// Whether it is only there because each topic needs a group. A real group on its topic takes its place.
+        /// Whether the group is a placeholder, which exists only because each topic needs a group. A real group on the
+        /// same topic replaces it.
         pub is_stand_in: bool = false,
-        /// Names of the settings that it does not inherit, because they were set for this group. Ascending.
+        /// The names of the settings that were set for this group, and so are not inherited. Sorted.
         pub overrides: Vec<&'static str> = Vec::new(),
     }
 }
 
 impl GroupSetup {
-    /// Whether its consumers skip aborted records. Kafka Streams does that with exactly-once, whatever its user has set.
+    /// Whether the group's consumers skip aborted records. With exactly-once, Kafka Streams always does, whatever
+    /// isolation level is set.
     #[must_use]
     pub fn reads_committed(&self) -> bool {
         let application = &self.application;
@@ -55,7 +57,7 @@ impl GroupSetup {
         &self.consumer.group
     }
 
-    /// The parts of the application that have a topic and a group of their own: retries and dead letters.
+    /// Returns the application's retry and dead-letter roles. Each has a topic and a consumer group of its own.
     pub fn side_roles(&self) -> Vec<Role> {
         let application = &self.application;
         let mut roles: Vec<Role> = (1..=application.tiers()).map(Role::Retry).collect();
@@ -70,7 +72,7 @@ impl GroupSetup {
         self.name() == name || self.side_roles().into_iter().any(|role| self.name_for(role) == name)
     }
 
-    /// Whether other groups may read the topic of that role, too.
+    /// Whether other groups may also read this role's topic.
     pub(crate) fn shares_topic_for(&self, role: Role) -> bool {
         self.application.shares_retry_topics && matches!(role, Role::Retry(_))
     }
@@ -107,8 +109,8 @@ impl Setup {
         self.share_client_settings_with(self.groups.len() - 1);
     }
 
-    /// The topics that no group reads, each with a name for one. A run gives them a group without consumers, so that a
-    /// person can start some.
+    /// Returns the topics that no group reads, each with a name for a new group. A run gives each of them a group
+    /// without consumers, so that the user can start some.
     pub(crate) fn missing_groups(&self) -> Vec<(usize, String)> {
         let unread = (0..self.topics.len()).filter(|topic| self.groups_of(*topic).next().is_none());
         unread
@@ -123,7 +125,7 @@ impl Setup {
             || self.share_groups().any(|(_, group)| group.name == name)
     }
 
-    /// A name for a group that reads a topic, which no group has yet: `payments-readers`.
+    /// Returns an unused name for a group that reads `topic`, such as `payments-readers`.
     #[must_use]
     pub fn spare_group_name(&self, topic: &str) -> String {
         let (mut name, mut number) = (format!("{topic}-readers"), 1);

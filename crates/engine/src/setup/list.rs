@@ -6,7 +6,7 @@ use std::ops::{Deref, DerefMut};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct List<T> {
     entries: Vec<T>,
-    /// The settings that were given for all entries. A new entry starts as a copy of this.
+    /// The settings that were given for all entries. A new entry starts as a clone of these defaults.
     pub(crate) defaults: T,
 }
 

@@ -1,9 +1,9 @@
-//! Parts that a person has put on the board, and that no record reaches yet.
+//! Parts that the user has put on the design board, but has not connected yet.
 
 use partitura_format::table;
 
 table! {
-    /// What a part of a design is.
+    /// The kind of a part on the design board.
     #[derive(PartialOrd, Ord, Hash)]
     pub enum PartKind {
         /// The producers of one topic.
@@ -14,25 +14,26 @@ table! {
         Topic = "topic",
         /// A consumer group without a `stream.operation`.
         Consumers = "consumers",
-        /// A consumer group with one.
+        /// A consumer group with a `stream.operation`.
         StreamStep = "stream-step",
         /// The sink of a group.
         Database = "database",
     }
 }
 
-/// A part that takes no part in the run: producers without a topic, or a reader or a database without an input.
+/// An unconnected part on the design board, which has no effect on the run: producers without a topic, or a consumer
+/// group or a database without an input.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LoosePart {
-    /// Never a topic or a service, which are in the run as soon as they are there.
+    /// The kind of part. Never a topic or a service, because those are in the run as soon as they are added.
     pub kind: PartKind,
-    /// A legal name of a group.
+    /// The part's name, which must be a legal group name.
     pub name: String,
-    /// The names of the topics and the database that it will write.
+    /// The names of the topics and the database that the part will write to once it is connected.
     pub writes: Vec<String>,
 }
 
 impl LoosePart {
-    /// The most loose parts of a setup.
+    /// The maximum number of unconnected parts in a setup.
     pub const MAX: usize = 24;
 }

@@ -61,7 +61,7 @@ use tiny_sort::stable::sort;
 const RELEASES: [&str; 8] = ["3.7", "3.8", "3.9", "4.0", "4.1", "4.2", "4.3", "4.4"];
 
 config! {
-    /// The setup of a run: everything but the actions of the person who watches.
+    /// The setup of a run: everything but the actions that the user takes while it plays.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct Setup as setup_settings {
         /// Seeds all randomness of the run.
@@ -99,7 +99,7 @@ config! {
         pub release: u8 = 7,
         /// The controllers' settings.
         pub controller: ControllerConfig = ControllerConfig::default(),
-        /// A built-in mistake, for tests of the invariants.
+        /// A bug to inject, for tests of the invariants.
         pub bug: Option<Bug> = None,
         /// Number of racks that the brokers are spread over; 0 for none. Replicas of a partition go to different racks,
         /// so a lost rack does not take them all.
@@ -122,7 +122,7 @@ config! {
         pub loose_parts: Vec<LoosePart> = Vec::new(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
-        /// The plain work queue beside a topic.
+        /// The plain work queue that gets the same records as one of the topics.
         pub work_queue: WorkQueueConfig = WorkQueueConfig::default(),
         /// The systems around Kafka.
         pub systems: SystemsConfig = SystemsConfig::default(),
@@ -138,16 +138,16 @@ config! {
         pub script_waits_for_write: bool = false,
         /// Whether real clients can connect.
         pub serves_clients: bool = false,
-        /// The moment 0 of the run, in ms since 1970. The timestamps of real clients depend on it.
+        /// The wall-clock time at which the run starts, in ms since 1970. The timestamps of real clients depend on it.
         pub start_ms: i64 = crate::log::START_MS,
-        /// Bounds of the run's growth.
+        /// The limits on how large the run can grow.
         pub limits: Limits = Limits::default(),
     }
 }
 
 impl Setup {
-    /// Three brokers, one topic of four partitions with three replicas, two producers, three consumers, Kafka's
-    /// defaults, and nothing to send.
+    /// Creates a setup with three brokers, one topic of four partitions with three replicas, two producers, three
+    /// consumers, Kafka's defaults, and nothing to send.
     #[must_use]
     pub fn new(seed: u64, topic: &str) -> Self {
         let mut setup = Self {
@@ -159,7 +159,7 @@ impl Setup {
         setup
     }
 
-    /// The feature levels at the start.
+    /// Returns the feature levels with which the cluster is formatted at the start.
     #[must_use]
     pub fn formatted(&self) -> FeatureLevels {
         let most = self.version.metadata_level();
@@ -174,7 +174,8 @@ impl Setup {
             .at_most(Feature::Transaction, self.broker.groups.transactions.version)
     }
 
-    /// The `node.id` of a controller: that of its broker if they share a process. Others count on after the brokers.
+    /// Returns the `node.id` of a controller. A combined controller has the id of its broker; dedicated controllers get
+    /// the ids after those of the brokers.
     #[must_use]
     pub fn controller_id(&self, number: u8) -> u32 {
         let place = if self.combined { number } else { self.brokers + number };
@@ -193,7 +194,7 @@ impl Setup {
         self.groups.iter().position(|group| group.name() == name)
     }
 
-    /// The names of all topics, or of all groups. The run as a whole has one empty name.
+    /// Returns the names of all topics or all groups, depending on `scope`. `Scope::Run` has a single empty name.
     #[must_use]
     pub fn names(&self, scope: Scope) -> Vec<&str> {
         match scope {
@@ -214,7 +215,8 @@ impl Setup {
         topics
     }
 
-    /// The indexes of the groups that read a topic, ascending.
+    /// Returns the indexes of the groups that read a topic, ascending. Placeholder groups are left out, except for the
+    /// first if the topic has no other group.
     pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
         let all = move || (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic));
         let is_stand_in = |group: &usize| self.groups[*group].is_stand_in;
@@ -264,8 +266,8 @@ impl Setup {
         self.find_topic(&self.work_queue.topic).unwrap_or(0)
     }
 
-    /// Gives each group the timeouts and backoffs of the producers of its first topic. Both kinds of client have these
-    /// settings under the same names (`CommonClientConfigs`).
+    /// Copies the timeouts and backoffs of the producers of each group's first topic to the group's consumers. Both
+    /// kinds of client have these settings under the same names (`CommonClientConfigs`).
     pub fn share_client_settings(&mut self) {
         (0..self.groups.len()).for_each(|group| self.share_client_settings_with(group));
     }
@@ -289,7 +291,7 @@ impl Setup {
             .map(String::as_str)
     }
 
-    /// Number of brokers, with those that the script adds.
+    /// The number of brokers, including those that the script adds later.
     #[must_use]
     pub fn most_brokers(&self) -> u8 {
         let added = self
@@ -319,7 +321,7 @@ impl Setup {
         rack.is_empty() || self.racks.iter().any(|name| is_own || name == rack)
     }
 
-    /// Deals the brokers to that many racks in turn.
+    /// Assigns the brokers round robin to this number of racks. With 0, brokers have no rack.
     pub(crate) fn deal_racks(&mut self, racks: u64) {
         let name = |broker: u8| char::from(b'a' + broker % racks as u8).to_string();
         self.racks = if racks == 0 {

@@ -5,16 +5,16 @@ use crate::base::{Micros, config};
 /// Latency and bandwidth of the links, by kind.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NetworkConfig {
-    /// Between a client and a broker.
+    /// The links between a client and a broker.
     pub client: LinkConfig,
-    /// Between two brokers.
+    /// The links between two brokers.
     pub broker: LinkConfig,
-    /// Between a broker and the controller.
+    /// The links between a broker and the controller.
     pub controller: LinkConfig,
 }
 
 config! {
-    /// One kind of link. By default one within a data centre.
+    /// The latency and bandwidth of one kind of network link. The defaults are those within a data centre.
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
     pub struct LinkConfig as link_settings {
         /// How long a message takes one way, on every link. acks=all waits for it four times: to the leader, for two
@@ -40,13 +40,13 @@ config! {
 }
 
 impl LinkConfig {
-    /// Shortest latency. Without any, a fetch that is never held would be answered and sent again forever in one
-    /// moment.
+    /// The minimum latency. With zero latency, a fetch that never waits would be answered and resent forever, without
+    /// time advancing.
     pub(crate) const MIN_LATENCY_US: Micros = 10;
 }
 
 impl NetworkConfig {
-    /// Copies a value of the links between brokers to the others.
+    /// Copies a value from the broker links to the client and controller links, by calling `to(target, broker)`.
     pub(crate) fn copy(&mut self, to: fn(&mut LinkConfig, &LinkConfig)) {
         to(&mut self.client, &self.broker);
         to(&mut self.controller, &self.broker);

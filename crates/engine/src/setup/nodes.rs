@@ -4,7 +4,7 @@ use super::decimal;
 use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{NodeId, NodeSet, System};
 
-/// Reads one node.
+/// Parses the name of one node, such as `b3` or `ctrl1`. `None` if it is invalid.
 pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     let can_fail = |system: &System| system.is_process() || *system == System::Pulsar;
     if let Some(system) = System::ALL
@@ -18,10 +18,10 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     let workers = ("w", NodeId::Worker as fn(u8) -> NodeId, WorkQueueConfig::MAX_WORKERS);
     kinds.chain([workers]).find_map(|(prefix, node, most)| {
         let number = text.strip_prefix(prefix)?;
-        // Real clients can only be named all together.
+        // Real clients cannot be named one by one, only as a whole.
         let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
-        // A consumer that replaces another one gets a new number.
+        // A replacement consumer gets a new number, so consumer numbers can exceed the maximum.
         (is_plain && (number <= most || prefix == "c")).then(|| node(number))
     })
 }

@@ -28,18 +28,19 @@ impl Setup {
         own.producers > 0 && (has_workload || self.commands_for(topic).any(sends))
     }
 
-    /// Whether a merge reads the topic.
+    /// Whether a group with the stream operation `merge` reads the topic.
     #[must_use]
     pub fn is_merged(&self, topic: usize) -> bool {
         let mut readers = self.groups_of(topic);
         readers.any(|group| self.groups[group].application.stream.operation == Operation::Merge)
     }
 
-    /// The name that tells the results of a group apart from the other records of the topic `output`: `billing`, or
-    /// `orders/billing` if it passes on the records of several topics. `None` if they are all of its records.
+    /// Returns the name that distinguishes a group's results from the other records of the topic `output`: `billing`,
+    /// or `orders/billing` if the group forwards the records of several topics. `None` if its results are the only
+    /// records there.
     ///
-    /// A record is known by its subject and its sequence number, and each topic numbers its records for itself. So the
-    /// name becomes a part of the subject ([`Dictionary::via`](crate::base::Dictionary::via)).
+    /// A record is identified by its subject and its sequence number, and each topic numbers its records independently.
+    /// So the name becomes a part of the subject ([`Dictionary::via`](crate::base::Dictionary::via)).
     #[must_use]
     pub fn source_name(&self, group: usize, input: usize, output: usize) -> Option<String> {
         let (name, stream) = (self.groups[group].name(), &self.groups[group].application.stream);
@@ -51,7 +52,7 @@ impl Setup {
         has_others.then(|| name.to_owned())
     }
 
-    /// The repartition topics that a step of Kafka Streams writes or reads.
+    /// Returns the repartition topics that a Kafka Streams group writes or reads.
     pub(crate) fn repartitions_of(&self, group: usize) -> Vec<RepartitionTopic> {
         if !self.groups[group].application.stream.is_kafka_streams() {
             return Vec::new();
@@ -60,9 +61,9 @@ impl Setup {
         topics.filter_map(|topic| self.repartition(topic)).collect()
     }
 
-    /// Kafka Streams gives a repartition topic the partitions of its input (`RepartitionTopics`), or before a join those
-    /// of the table (`CopartitionedTopicsEnforcer`). `None` if it begins with another number: then its user has chosen
-    /// that, and it stays right.
+    /// Returns `topic` as a repartition topic. Kafka Streams gives it the partition count of its input
+    /// (`RepartitionTopics`), or of the table before a join (`CopartitionedTopicsEnforcer`). `None` for other topics,
+    /// and if it starts with a different count: the user has chosen that count, so it stays valid.
     fn repartition(&self, topic: usize) -> Option<RepartitionTopic> {
         let stream = |group: usize| &self.groups[group].application.stream;
         let mut writers = self.writers_of(topic).filter(|group| stream(*group).is_kafka_streams());
@@ -83,8 +84,8 @@ impl Setup {
         })
     }
 
-    /// The name of the internal topic that has each change of a group's counts, with `state.restore=internal`. Kafka
-    /// Streams names it after the application and its store.
+    /// Returns the name of the internal changelog topic of a group that counts with `state.restore=internal`, or `None`
+    /// for other groups. Kafka Streams names it after the application and its store.
     #[must_use]
     pub fn internal_changelog(&self, group: usize) -> Option<String> {
         let own = &self.groups[group];
@@ -97,7 +98,7 @@ impl Setup {
     #[must_use]
     pub fn internal_changelog_config(&self, group: usize) -> LogConfig {
         let mut log = LogConfig::default();
-        // A key does not have its window here, so compaction would delete the counts of open windows.
+        // The changelog key does not include the window here, so compaction would delete the counts of open windows.
         if self.groups[group].application.stream.window_us == 0 {
             log.cleanup = CleanupPolicy::COMPACT;
         }
@@ -114,8 +115,8 @@ impl Setup {
         }
     }
 
-    /// The stream settings that a group works with. A merge has the windows of the count that it reads, and writes each
-    /// new total. Its input has each change of its state, and so is its changelog, as with
+    /// Returns the effective stream settings of a group. A merge uses the window size of the count that it reads, and
+    /// emits each new total. Its input topic holds every change of its state, so it serves as the changelog, as with
     /// `topology.optimization=reuse.ktable.source.topics`.
     #[must_use]
     pub fn stream_of(&self, group: usize) -> StreamConfig {

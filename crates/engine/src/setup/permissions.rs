@@ -1,4 +1,4 @@
-//! The users of a setup, and the required ACLs that they need.
+//! The users of a setup, and the ACLs that they need.
 //!
 //! MirrorMaker and Kafka's tools have no user. They belong to the operator, who is a super user.
 
@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub struct RequiredAcl {
     /// The ACL allows one operation to the client's user.
     pub acl: Acl,
-    /// What the user does with it, as the rest of a sentence: `writes its results`.
+    /// Why the user needs the ACL, as the rest of a sentence: `writes its results`.
     pub purpose: &'static str,
 }
 
@@ -40,8 +40,8 @@ impl Setup {
         }
     }
 
-    /// The user of a group's application, with its retries and its results: its `sasl.username`, or else the name of
-    /// the group.
+    /// Returns the user of a group's application, which also writes its retries and results: its `sasl.username`, or
+    /// else the group id.
     #[must_use]
     pub fn user_of_group(&self, group: usize) -> &str {
         match &*self.groups[group].consumer.user {
@@ -60,7 +60,7 @@ impl Setup {
         }
     }
 
-    /// What a client of this user shows; `None` if the cluster does not ask.
+    /// Returns the login with which a client of this user authenticates. `None` if the cluster is not secured.
     pub(crate) fn login(&self, user: &str, credentials: Credentials) -> Option<Arc<Login>> {
         self.broker.is_secured.then(|| Login::with(user, credentials))
     }
@@ -81,8 +81,9 @@ impl Setup {
         without_purposes(self.needs_of_system(system))
     }
 
-    /// The required ACLs of the design, each once. Without any one of them, records are refused or are not processed.
-    /// A group without consumers has none, and neither have producers that leave their topic to an application.
+    /// Returns the ACLs that the design needs, without duplicates. If any one is missing, records are refused or not
+    /// processed. Groups without consumers need none, and neither do idle producers of a topic that an application
+    /// writes.
     #[must_use]
     pub fn permissions_of_design(&self) -> Vec<RequiredAcl> {
         let systems = &self.systems;
@@ -102,19 +103,20 @@ impl Setup {
         )
     }
 
-    /// The ACLs with which a secured cluster starts: the required ACLs of all its clients. A client without work has
-    /// them, too, because it connects, and may get work at any moment.
+    /// Returns the ACLs with which a secured cluster starts: those that any of its clients needs. Idle clients are
+    /// included, because they connect and may get work at any time.
     #[must_use]
     pub fn required_acls(&self) -> Vec<Acl> {
         let has_clients = |group: usize| match self.serves_clients {
-            // The first ACL of a topic would lock the real clients out.
+            // The first ACL on a topic would lock the real clients out of it.
             true => self.groups[group].consumers > 0,
             false => !self.is_spare_group(group) || self.groups[group].application.sends_on(),
         };
         without_purposes(self.needs(&|_| true, &has_clients, &|_| true))
     }
 
-    /// The needs of the topics' producers, the systems and the groups that count, and of all share groups.
+    /// Returns the ACLs needed by the producers, groups and systems that the three filters accept, and by all share
+    /// groups with consumers.
     fn needs(
         &self,
         topic_counts: &dyn Fn(usize) -> bool,
@@ -222,7 +224,8 @@ impl Setup {
         all
     }
 
-    /// The first users and ACLs of a secured cluster: [`Setup::required_acls`], except for `credentials=read-only`.
+    /// Returns the metadata records for the initial users and ACLs of a secured cluster. The ACLs are
+    /// [`Setup::required_acls`], except that producers with `credentials=read-only` may only read.
     pub(crate) fn first_access(&self) -> Vec<MetadataRecord> {
         if !self.broker.is_secured {
             return Vec::new();
@@ -252,7 +255,7 @@ impl Setup {
     }
 }
 
-/// The permission on the transactional ids of several instances: `pay-1`, `pay-2`.
+/// Returns a prefixed ACL for the transactional ids of several instances: `pay-1`, `pay-2`.
 fn numbered_ids(user: &str, stem: &str) -> Acl {
     Acl::allow(user, Write, TransactionalId, &format!("{stem}-")).prefixed()
 }

@@ -6,13 +6,13 @@ pub fn did_you_mean<'a>(wrong: &str, known: impl IntoIterator<Item = &'a str>) -
     meaning(nearest(wrong, known))
 }
 
-/// Returns `; did you mean partitions?`, or an empty text without a name.
+/// Returns a suffix for an error message, such as `; did you mean partitions?`. Empty if `name` is `None`.
 #[must_use]
 pub fn meaning(name: Option<&str>) -> String {
     name.map_or_else(String::new, |name| format!("; did you mean {name}?"))
 }
 
-/// The known name that `wrong` most likely stands for.
+/// Returns the known name that `wrong` most likely stands for. `None` if no name is similar.
 #[must_use]
 pub fn nearest<'a>(wrong: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     nearest_of(wrong, &mut known.into_iter())
@@ -60,7 +60,8 @@ fn words(name: &str) -> Vec<String> {
     words.map(|word| word.trim_end_matches('s').to_owned()).collect()
 }
 
-/// Number of edits between two words: a letter inserted, deleted or replaced, or two neighbours swapped.
+/// Returns the edit distance of two words. An edit inserts, deletes or replaces a letter, or swaps two adjacent
+/// letters.
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut before: Vec<usize> = Vec::new();

@@ -1,11 +1,11 @@
-//! The fields that the calls of Kafka's tools take. An action with any other field or value is refused.
+//! The fields that each call of Kafka's tools accepts. An action with any other field or value is refused.
 
 use super::decimal::shorten;
 use super::{Setting, did_you_mean};
 use crate::trace::{AdminCall, Fields};
 use crate::wire::ConfigDefinition;
 
-/// The properties of a producer that the simulation follows, as a table of [`ConfigDefinition`].
+/// The producer properties that the simulation supports, as a table of [`ConfigDefinition`].
 pub const PRODUCER_PROPERTIES: &str = "acks STRING _ all,-1,0,1
 compression.type STRING _ none,gzip,snappy,lz4,zstd
 client.id STRING
@@ -22,7 +22,7 @@ buffer.memory LONG _ 0..
 max.in.flight.requests.per.connection INT _ 1..
 max.request.size INT _ 0..";
 
-/// The properties of a consumer that the simulation follows, as a table of [`ConfigDefinition`].
+/// The consumer properties that the simulation supports, as a table of [`ConfigDefinition`].
 pub const CONSUMER_PROPERTIES: &str = "group.id STRING
 client.id STRING
 signed.in.as STRING
@@ -45,7 +45,7 @@ max.messages LONG _ 0..
 partition INT _ 0..
 offset LONG _ 0..";
 
-/// `next` and `flush` have no value.
+/// The fields of the `Produce` call. `next` and `flush` have no value.
 const OF_LINES: &str = "key STRING
 value STRING
 headers STRING
@@ -73,7 +73,8 @@ share.version INT _ 0..255
 streams.version INT _ 0..255
 transaction.version INT _ 0..255";
 
-/// The tables of a call. `None` if its fields are partitions or configs, which the cluster checks.
+/// Returns the tables that define the fields of a call. `None` if its fields are partitions or configs, which the
+/// cluster checks.
 fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
     Some(match call {
         AdminCall::OpenProducer => [PRODUCER_PROPERTIES, ""],
@@ -98,11 +99,11 @@ fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
     })
 }
 
-/// The fields of a call, with each value in its usual notation: `TRUE` becomes `true`.
+/// Validates the fields of a call, and returns them with normalised values: `TRUE` becomes `true`.
 ///
 /// # Errors
 ///
-/// Returns a message that names the first field or value that the call does not take.
+/// Returns a message that names the first field or value that the call does not accept.
 pub(crate) fn checked_fields(call: AdminCall, fields: &Fields) -> Result<Fields, String> {
     if matches!(call, AdminCall::CreateAcl | AdminCall::DeleteAcl) {
         fields.acl("")?;

@@ -34,7 +34,7 @@ config! {
         /// its place in the picture. That is for partitura serve.
         #[setting(1995, created.by, Topic, Choice(&["scenario", "client"]), inherited(false))]
         pub is_created_by_client: bool = false,
-        /// The settings of its logs.
+        /// The log settings of the topic's partitions.
         pub log: LogConfig = LogConfig::default(),
         /// The producers' settings.
         pub producer: ProducerConfig = ProducerConfig::default(),
@@ -61,7 +61,7 @@ config! {
         pub min_insync_replicas: Option<u8> = None,
         /// The topic's own `unclean.leader.election.enable`; `None` for that of the cluster.
         pub unclean_leader_election: Option<bool> = None,
-        /// Names of the settings that it does not inherit, because they were set for this topic. Ascending.
+        /// The names of the settings that were set for this topic, and so are not inherited. Sorted.
         pub overrides: Vec<&'static str> = Vec::new(),
     }
 }
@@ -76,7 +76,8 @@ impl List<TopicSetup> {
 }
 
 impl TopicSetup {
-    /// The replicas of `replica.assignment`, if it fits the topic and the brokers.
+    /// Returns the replicas of each partition from `replica.assignment`. `None` if that does not fit the topic and the
+    /// brokers.
     pub(crate) fn placed_replicas(&self, setup: &super::Setup) -> Option<Vec<Vec<BrokerId>>> {
         self.assignment.replicas(
             self.partitions,

@@ -1,4 +1,4 @@
-//! What the operator of a secured cluster does about users and permissions.
+//! How the operator of a secured cluster creates users and grants ACLs.
 
 use crate::base::{Dictionary, EventId, Micros, NodeId};
 use crate::node::NodeCommand;
@@ -12,12 +12,11 @@ use std::sync::Arc;
 /// How long a new client waits for its permissions to reach the brokers.
 const SPREAD_US: Micros = 250_000;
 
-/// The permissions that the operator has given to clients. Each is given once, so a right that was taken away stays
-/// away.
+/// The ACLs that the operator has granted to clients. Each is granted only once, so a revoked ACL stays revoked.
 #[derive(Debug, Clone, Default)]
 pub(super) struct GrantedAcls {
     acls: Vec<Acl>,
-    /// When the last of them should have reached the brokers.
+    /// When the most recently granted ACL should have reached the brokers.
     ready_us: Micros,
 }
 
@@ -32,7 +31,8 @@ impl GrantedAcls {
 }
 
 impl World {
-    /// Gives a client that joins a secured run its user and its permissions. Returns the moment at which it may start.
+    /// Creates the user and the ACLs of a client that joins a secured cluster. Returns the time at which the client may
+    /// start.
     pub(super) fn grant_acls(&mut self, permissions: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
         if !self.setup.broker.is_secured {
             return self.now;
@@ -55,13 +55,14 @@ impl World {
         self.operations.granted_acls.ready_us.max(self.now)
     }
 
-    /// The authorizer with the newest ACLs. A broker applies them a moment later.
+    /// Returns an authorizer with the latest ACLs, which the brokers may not have applied yet.
     #[must_use]
     pub fn authorizer(&self) -> Authorizer<'_> {
         self.setup.broker.authorizer(self.image())
     }
 
-    /// The request that adds or removes an ACL, unless the cluster has no authorizer.
+    /// Returns the request that adds or removes an ACL. Without an authorizer in the cluster, records that `command`
+    /// had no effect and returns `None`.
     pub(super) fn acl_request(&mut self, acl: Acl, is_added: bool, command: &Command) -> Option<AdminRequest> {
         if !self.setup.broker.is_secured {
             self.had_no_effect(command, "only a cluster with security.protocol=SASL_SSL has ACLs");
@@ -77,8 +78,7 @@ impl World {
         AdminRequest::AlterAcl { acl, is_added }
     }
 
-    /// Gives the producers of a topic all that they lack: a valid login, its password in the cluster, and their
-    /// permissions.
+    /// Gives the producers of a topic whatever they lack: a valid login, its password in the cluster, and their ACLs.
     pub(super) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
         let user = self.setup.user_of_producers(topic);
         let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
@@ -106,7 +106,7 @@ impl World {
         }
     }
 
-    /// Learns the names in the requests of users that a node has just sent.
+    /// Adds to the dictionary the user and resource names of the authenticated requests that a node has just sent.
     #[cold]
     pub(super) fn learn_names_in_requests(&mut self) {
         for (_, message, ..) in &self.outbox.messages {
@@ -119,7 +119,8 @@ impl World {
     }
 }
 
-/// Adds the names that a broker needs to record a refusal of this request. A node cannot add any to the dictionary.
+/// Adds to the dictionary the names that a broker needs to record a denial of this request. A node cannot add names
+/// itself.
 pub(super) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request: &RequestBody) {
     let of_acl = match request {
         RequestBody::Envelope(envelope) if let ForwardedRequest::AlterAcl { acl, .. } = &envelope.request => {
@@ -129,7 +130,7 @@ pub(super) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request:
     };
     let needed = request.needs().map(|need| need.name);
     for name in needed.chain([user]).chain(of_acl.into_iter().flatten()) {
-        // Keyframes share the dictionary, so a change may copy it.
+        // Keyframes share the dictionary, so only a new name should trigger the copy-on-write.
         if dictionary.find_key(name).is_none() {
             Arc::make_mut(dictionary).key(name);
         }

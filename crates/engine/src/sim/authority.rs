@@ -23,8 +23,8 @@ fn applied(controller: &Controller) -> (QuorumEpoch, &MetadataImage) {
 }
 
 impl World {
-    /// The running controller that leads the quorum, if there is one. If two controllers claim to lead, the one with
-    /// the higher epoch.
+    /// Returns the running controller that leads the quorum, if any. If two claim to lead, returns the one with the
+    /// higher epoch.
     #[must_use]
     pub fn active_controller(&self) -> Option<u8> {
         let running = self.controllers().filter(|controller| {
@@ -41,7 +41,7 @@ impl World {
         let chosen = self.controllers().max_by_key(|controller| {
             let number = controller.number();
             let first_of_equals = u8::MAX - number;
-            // A candidate is in a later epoch, but has no newer metadata.
+            // Compare the high watermark before the epoch: a candidate is in a later epoch, but has no newer metadata.
             let (epoch, knows) = standing(controller);
             (
                 active == Some(number),

@@ -1,13 +1,13 @@
-//! Times in which partitions could not be written to. Read-only accounting.
+//! Tracks the periods in which partitions could not be written to. This accounting does not affect the run.
 
 use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, PartitionMap, TopicId};
 use crate::sim::{Focus, World};
 use crate::wire::{Acks, PartitionState, effective_min_isr};
 
-/// A time in which no write to a partition could succeed, whether or not a producer tried.
+/// A period in which no write to a partition could succeed, whether or not a producer tried.
 ///
-/// The partition had no leader that runs, has applied its election, and is reachable by a producer; or, with
-/// `acks=all`, it had fewer running in-sync replicas than `min.insync.replicas`. A dead leader counts as dead even
+/// Either the partition had no leader that was running, had applied its election and was reachable by a producer, or,
+/// with `acks=all`, it had fewer running in-sync replicas than `min.insync.replicas`. A dead leader counts as dead even
 /// before it is fenced.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Outage {
@@ -19,7 +19,7 @@ pub struct Outage {
     pub until_us: Option<Micros>,
 }
 
-/// For each partition: the current outage and the longest one.
+/// The current outage and the longest outage of each partition.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Availability {
     rows: PartitionMap<PartitionOutages>,
@@ -40,9 +40,9 @@ struct PartitionOutages {
 /// Whether a partition accepts writes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Writable {
-    /// The partition has a reachable leader, and enough replicas in sync.
+    /// Whether the partition has a reachable leader and enough in-sync replicas.
     is_possible: bool,
-    /// The leader has applied its own election.
+    /// Whether the leader has applied its own election.
     is_taken_over: bool,
 }
 
@@ -60,7 +60,7 @@ impl PartitionOutages {
         }
     }
 
-    /// The longest outage so far. Of two equally long ones, the first.
+    /// Returns the longest outage so far, or the earlier one in a tie.
     fn longest(&self, now: Micros) -> Option<Outage> {
         let lasts = self.since.map(|from_us| Outage {
             lasted_us: now.saturating_sub(from_us),
@@ -103,8 +103,8 @@ impl Focus<'_> {
         let replica = self.broker(leader).and_then(|broker| broker.replica(id));
         let isr = replica.and_then(|replica| replica.isr());
         let node = NodeId::from(leader);
-        // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off copies
-        // nothing.
+        // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off cannot
+        // replicate, so it does not count.
         let copies = |broker: &&BrokerId| {
             let follower = NodeId::from(**broker);
             let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);

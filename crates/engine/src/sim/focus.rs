@@ -1,4 +1,4 @@
-//! A run, seen from one topic and one group that reads it. Views and metrics are those of a focus.
+//! A focus narrows a run to one topic and one group that reads it. Views and metrics are computed for a focus.
 
 use super::World;
 use crate::apps::application::Role;
@@ -8,19 +8,19 @@ use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
 use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, Writes};
 use std::ops::Deref;
 
-/// A topic and a group, by their names. Without a topic, it is the first one that the group reads. Without a group, it
-/// is the first one that reads the topic.
+/// Selects a topic and a group by name. The topic defaults to the first one that the group reads, and the group to the
+/// first one that reads the topic.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct Selection {
-    /// The topic's name.
     pub topic: Option<String>,
-    /// `group.id`. That of a retry topic stands for the group that it works for.
+    /// The `group.id`. The id of a retry group selects the main group that it belongs to.
     pub group: Option<String>,
 }
 
 impl Selection {
-    /// The index of the topic, and that of the group if the topic has one. Unknown names count as not given, and so
-    /// does a group that does not read the topic.
+    /// Returns the indexes of the selected topic and group. The group is `None` if no group reads the topic. Unknown
+    /// names are ignored, and so is a group that does not read the topic.
     #[must_use]
     pub fn find(&self, setup: &Setup) -> (usize, Option<usize>) {
         let group = self
@@ -63,7 +63,8 @@ impl World {
         (0..self.setup.topics.len()).map(|topic| self.on_topic(topic))
     }
 
-    /// Every topic of a running world has a group, if only one without consumers.
+    /// Returns the focus on a topic and its first group, preferring one that is not a placeholder. Every topic of a
+    /// running world has a group, though it may have no consumers.
     pub fn on_topic(&self, topic: usize) -> Focus<'_> {
         let reads = |group: &usize| self.trace.statistics.reads(topic, *group).is_some();
         let mut readers = (0..self.setup.groups.len()).filter(reads);
@@ -99,8 +100,8 @@ impl World {
         }
     }
 
-    /// The group whose application a node runs. Share consumers and workers run that of their topic's first group, so
-    /// that the three can be compared.
+    /// Returns the index of the group whose application a node runs. Share consumers and queue workers run the
+    /// application of their topic's first group, so that they can be compared with that group.
     #[inline]
     pub fn application_of(&self, node: NodeId) -> Option<usize> {
         match node {
@@ -154,20 +155,20 @@ impl<'w> Focus<'w> {
         self.trace.statistics.id(self.topic)
     }
 
-    /// Sums over the records that were written to the topic.
+    /// The statistics of the records that were written to the topic.
     #[must_use]
     pub fn writes(self) -> &'w Writes {
         self.world.trace.statistics.writes(self.topic)
     }
 
-    /// Sums over the records that the group has read from the topic.
+    /// The statistics of the records that the group has read from the topic.
     #[must_use]
     pub fn reads(self) -> &'w Reads {
         let reads = self.world.trace.statistics.reads(self.topic, self.group);
         reads.expect("invariant the-group-of-a-focus-reads-its-topic")
     }
 
-    /// The history of the group.
+    /// The history of the group. `None` if the trace has none yet.
     #[must_use]
     pub fn history(self) -> Option<&'w GroupHistory> {
         self.world.trace.groups().of(self.group_key(self.group().name())?)
@@ -188,7 +189,8 @@ impl<'w> Focus<'w> {
         self.topic().producer.partitioner_of(producer.saturating_sub(before))
     }
 
-    /// The name that a command or a setting needs in front to reach this topic or this group. `None` for the first.
+    /// Returns the name prefix that a command or setting needs to address this topic or group. `None` for the first
+    /// topic or group, which needs no prefix.
     #[must_use]
     pub fn address(self, scope: Scope) -> Option<&'w str> {
         self.world.setup.address(scope, self.index(scope))
@@ -207,7 +209,7 @@ impl<'w> Focus<'w> {
     pub fn shows(self, node: NodeId) -> bool {
         match self.trace.statistics.group_of(node) {
             Some(group) => self.trace.statistics.reads(self.topic, group).is_some(),
-            // A console consumer can work for no group of the setup.
+            // A console consumer may belong to none of the setup's groups.
             None if matches!(node, NodeId::Consumer(_)) => false,
             None => self.topic_of(node).is_none_or(|topic| topic == self.topic),
         }

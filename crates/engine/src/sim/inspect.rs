@@ -27,7 +27,7 @@ impl World {
         self.processes.is_running(node)
     }
 
-    /// Returns whether a topic is one of the setup, and neither a retry topic nor one of Kafka's own.
+    /// Whether a topic is listed in the setup, as opposed to a retry topic or an internal topic of Kafka.
     pub fn is_listed(&self, topic: TopicId) -> bool {
         self.trace.statistics.topic_with(topic).is_some()
     }
@@ -37,8 +37,8 @@ impl World {
         self.nodes.brokers.iter().map(|(broker, _)| broker)
     }
 
-    /// A broker by its id.
     #[must_use]
+    #[allow(missing_docs)] // A plain getter.
     pub fn broker_of(&self, id: BrokerId) -> Option<&Broker> {
         self.broker(id)
     }
@@ -49,14 +49,15 @@ impl World {
         &self.remote_store
     }
 
-    /// The producer with that number, from 1.
+    /// Returns the producer with this number. Numbers start at 1.
     #[must_use]
     pub fn producer(&self, number: u8) -> Option<&Producer> {
         let index = usize::from(number).checked_sub(1)?;
         self.nodes.producers.get(index).map(|(producer, _)| producer)
     }
 
-    /// Number of records that wait in front of the `send()` of that producer, from 1.
+    /// Returns the number of records that wait to get through the producer's `send()`, including one that is blocked in
+    /// it. Producer numbers start at 1.
     #[must_use]
     pub fn producer_backlog(&self, number: u8) -> u64 {
         let backlog = |producer| self.nodes.producer_apps[usize::from(number) - 1].backlog(producer);

@@ -1,15 +1,15 @@
 //! Keyframes: copies of a world from which a run can continue.
 //!
-//! The kept events are most of a world's own memory, so a keyframe leaves them out. They can be played again.
+//! Trace events take up most of a world's own memory, so a keyframe leaves them out. A replay can restore them.
 
 use super::World;
 
-/// The last events that a keyframe keeps: enough for the causes of what happens next.
+/// The number of recent events that a keyframe keeps: enough to hold the causes of the next events.
 const EVENTS: usize = 256;
 
 impl World {
-    /// A copy with only the last few events. It shares batches and full chunks of logs with this world, which does not
-    /// change.
+    /// Returns a clone of the world with only the last few trace events. The clone shares batches and full log chunks
+    /// with this world, which does not change.
     #[must_use]
     pub fn keyframe(&mut self) -> Self {
         let events = self.trace.take_events(EVENTS);
@@ -18,8 +18,8 @@ impl World {
         keyframe
     }
 
-    /// Continues from a keyframe of this very moment, and keeps the events. The run is the same afterwards, but its
-    /// records are in memory only once.
+    /// Replaces this world with a clone of `keyframe`, which must be of the same moment, but keeps the trace events.
+    /// The run stays the same, but its records are in memory only once.
     pub fn share_memory_with(&mut self, keyframe: &Self) {
         debug_assert_eq!(self.trace.digest(), keyframe.trace.digest());
         let events = self.trace.take_events(0);
@@ -27,8 +27,8 @@ impl World {
         self.trace.put_events(events);
     }
 
-    /// Adds the older events that a keyframe had left out. `earlier` is the same run, played at least to the oldest
-    /// event of this world, and not beyond its newest.
+    /// Restores the older events that a keyframe left out. `earlier` must be the same run, played at least to the
+    /// oldest event of this world, and not beyond its newest.
     pub fn recall_events(&mut self, earlier: Self) {
         self.trace.recall(earlier.trace);
     }

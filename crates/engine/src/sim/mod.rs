@@ -73,38 +73,39 @@ pub struct World {
     pub(crate) processes: Processes,
     pub(crate) nodes: Nodes,
     pub(crate) dictionary: Arc<Dictionary>,
-    /// By topic.
+    /// The current state of each topic's workload, by topic index.
     pub(crate) sources: Vec<Source>,
     pub(crate) share_states: ShareStates,
     pub(crate) remote_store: RemoteStore,
-    /// By group.
+    /// The downstream service and sink of each group, by group index.
     pub(crate) downstreams: Vec<Downstream>,
     not_done: NotDoneSoFar,
     outbox: Outbox,
     pub(crate) trace: Trace,
     /// The names of all topics that exist, by id.
     topic_names: Vec<Arc<str>>,
-    /// By group: the numbers of the consumers that should run.
+    /// The numbers of the consumers that should run, by group index.
     pub(crate) members: Vec<Vec<u8>>,
     /// Consumers that were closed because their group was made smaller.
     retired: Vec<u8>,
-    /// Brokers that are unregistered as soon as they have stopped, each with the event of that command.
+    /// The brokers to unregister as soon as they have stopped, each with the event of the command that removes it.
     leaving: Vec<(crate::base::BrokerId, EventId)>,
-    /// The moment from which the scenario's remaining actions are left out.
+    /// The time from which the scenario's remaining actions are skipped.
     script_held_us: Option<Micros>,
-    /// The moment from which the times of the script count; `None` while it waits for a write.
+    /// The time to which the script's times are relative. `None` while the script waits for the first write.
     script_start_us: Option<Micros>,
     /// Whether the producers have stopped at the record limit.
     is_stopped: bool,
-    /// By topic.
+    /// The audit of each topic's records, by topic index.
     audits: Vec<Audit>,
     touched: NodeSet,
     availability: Availability,
-    /// Metadata image of a controller that has died or was paused.
+    /// The metadata image saved when a controller died or was paused, with the epoch of its last record.
     last_image: Option<(QuorumEpoch, Arc<MetadataImage>)>,
     /// Disk throughput limit of each broker, in bytes per second; `None` for no limit.
     disks: Vec<Option<u64>>,
-    /// Time of the last heartbeat or registration, by controller and then by broker.
+    /// When each controller last received a heartbeat or registration from each broker. Indexed by controller, then by
+    /// broker.
     heard: Vec<Vec<Option<Micros>>>,
     externals: Box<Externals>,
     operations: Box<Operations>,
@@ -123,13 +124,13 @@ impl World {
         &self.setup
     }
 
-    /// The trace of the run: its events and the sums over them.
+    /// The trace of the run: its events and the statistics computed from them.
     #[must_use]
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// The texts of keys and values.
+    /// The dictionary that holds the texts of keys and values.
     #[must_use]
     pub fn dictionary(&self) -> &Dictionary {
         &self.dictionary
@@ -162,7 +163,8 @@ impl World {
         self.send_records(Micros::MAX, 1) == 1 || self.handle_due()
     }
 
-    /// Handles the next event that is not an arrival. Returns `false` if there is none.
+    /// Handles the next queued event, other than the arrival of a new record at a producer. Returns `false` if there is
+    /// none.
     fn handle_due(&mut self) -> bool {
         let Some((at, due)) = self.queue.pop() else {
             return false;
@@ -212,8 +214,8 @@ impl World {
         true
     }
 
-    /// Sends at most `most` records of the producers' applications, until another event is due or `moment` has passed.
-    /// Returns their number. This is the hot path. A producer has only one incarnation.
+    /// Lets the producers' applications send up to `most` records, until another event is due or `moment` has passed.
+    /// Returns the number sent. This is the hot path, and needs no incarnation check, because a producer has only one.
     #[inline(never)]
     fn send_records(&mut self, moment: Micros, most: u32) -> u32 {
         let mut sent = 0;
@@ -245,8 +247,8 @@ impl World {
         while !self.run_some(moment, u32::MAX) {}
     }
 
-    /// Handles at most `inputs` events, none after `moment`, and returns whether `moment` is reached. For callers that
-    /// share a thread with the user interface and must return soon.
+    /// Handles at most `inputs` events, none later than `moment`, and returns whether `moment` was reached. Use this on
+    /// a thread that is shared with the user interface and must not block.
     pub fn run_some(&mut self, moment: Micros, mut inputs: u32) -> bool {
         while inputs > 0 {
             if self.queue.next_at().is_none_or(|at| at > moment) {
@@ -341,7 +343,7 @@ impl World {
 
     #[inline(always)]
     fn carry_out(&mut self, from: NodeId) {
-        // Most inputs are records that only join a batch.
+        // Most inputs only append a record to a batch, and leave the outbox empty.
         if !self.outbox.messages.is_empty() {
             self.post_messages(from);
         }
@@ -423,7 +425,7 @@ impl World {
     #[inline(never)]
     fn hand_over_all(&mut self) {
         for (to, mut local_call, cause) in self.outbox.local_calls.drain(..) {
-            // A node cannot add a subject to the dictionary.
+            // Add the subject here, because a node cannot change the dictionary.
             if let LocalCall::Send(relayed) = &mut local_call
                 && let Some(source) = &relayed.source
                 && let Some(subject) = Dictionary::via(&mut self.dictionary, relayed.record.subject, source)
@@ -463,7 +465,8 @@ impl World {
         }
     }
 
-    /// A new active controller may give an id to another topic, if the first one was never committed.
+    /// Updates the topic names from the metadata image. A new active controller may reuse an id for another topic, if
+    /// the first topic was never committed.
     fn learn_topics(&mut self) {
         let known = self.image().topics.iter();
         let new = known.filter(|(id, state)| self.topic_names.get(usize::from(id.0)) != Some(&state.name));
@@ -490,7 +493,7 @@ fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, ho
     }
 }
 
-/// What applications share outside Kafka. Only nodes with an application get a part of it.
+/// The state outside Kafka that applications share. Only nodes that run an application get access to it.
 struct Outside<'a> {
     subjects: &'a mut Subjects,
     downstream: &'a mut Downstream,

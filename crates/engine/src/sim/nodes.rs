@@ -19,15 +19,15 @@ pub(crate) struct Nodes {
     pub(super) controllers: Vec<(Controller, Random)>,
     pub(crate) brokers: Vec<(Broker, Random)>,
     pub(crate) producers: Vec<(Producer, Random)>,
-    /// By producer: the application in its process.
+    /// The application in each producer's process, in the order of `producers`.
     pub(crate) producer_apps: Vec<ProducerApp>,
     /// Every consumer that ever started. A closed consumer keeps its number.
     pub(crate) consumers: Vec<(ConsumerApp, Random)>,
-    /// By consumer: the producer in its process, if its application sends records to retry topics.
+    /// The producer in each consumer's process, if its application sends records to retry topics.
     pub(crate) relays: Vec<Option<(Producer, Random)>>,
     /// The members of share groups.
     pub(crate) share_consumers: Vec<(ShareConsumer, Random)>,
-    /// Nodes of the work queue, with `queue.workers`.
+    /// The nodes of the work queue, if `queue.workers` is set.
     pub(super) work: Option<Box<WorkNodes>>,
     /// The systems around Kafka, in the order of their kinds.
     pub(super) systems: Vec<(System, SystemNode, Random)>,

@@ -1,7 +1,7 @@
 //! Power cuts, and faults of a whole rack.
 //!
 //! A killed process leaves its machine running: the operating system keeps the page cache, and closes the sockets. A
-//! machine without power does neither. Its peers notice nothing until their timeouts end, or until it is back.
+//! machine without power does neither. Its peers notice nothing until their timeouts expire, or until it is back.
 
 use super::processes::Process;
 use super::queue::Due;
@@ -15,7 +15,7 @@ impl World {
     pub(super) fn cut_power(&mut self, node: NodeId, cause: EventId) {
         let machine = self.processes.whole(NodeSet::only(node));
         self.network.power_off(machine);
-        // What it has sent in this last moment is lost, too. So nothing of it arrives after its restart.
+        // The machine's messages in flight are lost, too, so that none of them arrives after its restart.
         self.queue.take_out(|due| {
             matches!(due, Due::Message(parcel)
                 if machine.contains(parcel.from) && !matches!(parcel.message, Message::Disconnect(_)))
@@ -42,7 +42,7 @@ impl World {
         }
     }
 
-    /// Lets the machine of `node` answer again, if it had no power. Its peers then learn that their connections are
+    /// Restores the power of the machine of `node`, if it had none. Its peers then learn that their connections are
     /// gone.
     pub(super) fn restore_power(&mut self, node: NodeId) {
         let machine = self.processes.whole(NodeSet::only(node));
@@ -51,7 +51,7 @@ impl World {
         }
     }
 
-    /// Applies a fault to each broker of a rack for which it makes sense.
+    /// Applies a fault to each broker of a rack on which it can have an effect.
     pub(super) fn fault_rack(&mut self, rack: &str, fault: ProcessFault, command: &Command, cause: EventId) {
         let members = self
             .cluster_brokers()

@@ -1,4 +1,4 @@
-//! The processes of brokers, controllers and consumers: their states, and the lives of the nodes in them.
+//! The processes of brokers, controllers and consumers: their states, and the incarnations of the nodes in them.
 //!
 //! **Invariant:** this module only tracks which nodes are running; `faults` carries out the consequences.
 
@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 
 /// State of a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[allow(missing_docs)] // Plain data.
 pub enum ProcessState {
-    /// Running.
     #[default]
     Running,
     /// Running, in a controlled shutdown.
@@ -29,8 +29,8 @@ pub enum ProcessState {
     Removed,
 }
 
-/// Counts the starts and deaths of a node: even while it runs, odd while it is dead. Inputs for an earlier incarnation
-/// are void. A producer has only one incarnation.
+/// A counter of the starts and deaths of a node: even while the node runs, odd while it is dead. Inputs for an earlier
+/// incarnation are dropped. A producer has only one incarnation.
 pub(super) type Incarnation = u32;
 
 /// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems,
@@ -41,7 +41,8 @@ pub(crate) struct Processes {
     brokers: u8,
     controllers: u8,
     consumers: u8,
-    /// The systems with a process. Their processes come after those of the controllers.
+    /// The systems around Kafka that run in a process of their own. Their processes come after those of the
+    /// controllers.
     systems: Vec<System>,
     /// Number of share consumers. Their processes come before those of the consumers.
     share_consumers: u8,
@@ -58,7 +59,7 @@ pub(crate) struct Process {
     pub(crate) since_us: Micros,
     /// The state before the process was paused.
     pub(super) before_pause: ProcessState,
-    /// The event that stops the process when it resumes.
+    /// The event of a stop signal that arrived during a pause. The process stops when it resumes.
     pub(super) stop_waits: Option<EventId>,
     /// The nodes in the process, the broker first.
     pub(super) residents: Vec<Resident>,
@@ -67,7 +68,7 @@ pub(crate) struct Process {
     pub(super) waiting: VecDeque<WaitingInput>,
 }
 
-/// A node in its process.
+/// A simulated node that runs inside a process, with its incarnation.
 #[derive(Debug, Clone)]
 pub(super) struct Resident {
     pub(super) node: NodeId,
@@ -88,7 +89,7 @@ pub(super) struct WaitingInput {
 /// Whether a message or a timer reaches its node, given the state of the node's process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reachability {
-    /// The node handles it now.
+    /// The node handles the input now.
     Handled,
     /// The input waits until the process resumes.
     Waits,
@@ -189,7 +190,7 @@ impl Processes {
         self.systems.push(system);
     }
 
-    /// Must be called before the first change of a process.
+    /// Ends the shortcut for runs without faults. Must be called before the state of any process first changes.
     pub(super) fn disturb(&mut self) {
         self.calm = false;
     }
@@ -217,12 +218,12 @@ impl Processes {
         }
     }
 
-    /// The process of a node, if it can have faults.
+    /// Returns the process of a node, or `None` if the node cannot have faults.
     pub(crate) fn of(&self, node: NodeId) -> Option<&Process> {
         self.place(node).map(|(process, _)| &self.all[process])
     }
 
-    /// The process of a node, for a change; `None` if the node cannot have faults.
+    /// Returns the process of a node, or `None` if the node cannot have faults.
     pub(super) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
         self.place(node).map(|(process, _)| &mut self.all[process])
     }
@@ -245,9 +246,9 @@ impl Processes {
         self.resident(node).map_or(0, |resident| resident.incarnation)
     }
 
-    /// The outcome of an input that was sent or scheduled in `incarnation` of the node and is due now. If the input
-    /// `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if that
-    /// has not begun. It never reaches a later one, because a death closes all connections.
+    /// Decides what happens to an input that is due now, and was sent or scheduled in `incarnation` of the node. If the
+    /// input `connects` and was sent while the node was dead, it reaches the node's next incarnation, or is refused if
+    /// that has not begun. It never reaches a later one, because a death closes all connections.
     pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
         if self.calm {
             return Reachability::Handled;
@@ -286,7 +287,8 @@ impl Processes {
         self.calm || self.resident(node).is_none_or(Resident::is_there)
     }
 
-    /// Adds to a set all nodes that share a process with one of its nodes: a cut affects the whole machine.
+    /// Returns `set` plus all nodes that share a process with one of its nodes, because a network or power cut affects
+    /// the whole machine.
     pub(super) fn whole(&self, set: NodeSet) -> NodeSet {
         let in_it = self
             .all
@@ -296,7 +298,8 @@ impl Processes {
         set.union(nodes.collect())
     }
 
-    /// The number of the controller that shares a broker's process.
+    /// The number of the controller that shares a broker's process; `None` if the broker has no controller in its
+    /// process.
     pub(crate) fn controller_of(&self, broker: BrokerId) -> Option<u8> {
         (self.combined && broker.0 <= self.controllers).then_some(broker.0)
     }

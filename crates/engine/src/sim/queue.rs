@@ -20,7 +20,7 @@ pub(crate) enum Due {
         node: NodeId,
         timer: Timer,
         cause: EventId,
-        /// The life in which the node set the timer.
+        /// The incarnation in which the node set the timer.
         incarnation: Incarnation,
     },
     /// A node passes data to another node of the same process.
@@ -28,12 +28,12 @@ pub(crate) enum Due {
         to: NodeId,
         local_call: Box<LocalCall>,
         cause: EventId,
-        /// The life of the receiver. The sender has the same life span, because it shares the process.
+        /// The incarnation of the receiver. The sender starts and dies with it, because they share the process.
         incarnation: Incarnation,
     },
     /// A node starts.
     Start { node: NodeId, cause: EventId },
-    /// A process that was told to stop starts with this version, if it has ended.
+    /// A process that was told to stop restarts with this Kafka version, if it has ended.
     Restart {
         node: NodeId,
         version: crate::wire::KafkaVersion,
@@ -41,7 +41,7 @@ pub(crate) enum Due {
     },
     /// A command of the scenario, or of a replayed run.
     Command(Box<Command>),
-    /// The producers start, or a burst of the workload begins or ends.
+    /// The producers of the topic with this index start, or a burst of its workload begins or ends.
     Rate(usize),
     /// An administrator retries a request for which there was no active controller.
     Admin(Box<ControllerCall>),
@@ -62,8 +62,8 @@ pub(super) struct Arrival {
 /// the events stay in their slots.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Queue {
-    /// Sorted, the next arrival last: one for each producer, and a few outdated ones. Most events are arrivals, and a
-    /// short list is faster for them than the heap.
+    /// The timers for the producers' next records, sorted with the earliest last: one for each producer, and a few
+    /// stale ones. Most events are such arrivals, and a short list is faster for them than the heap.
     arrivals: Vec<Arrival>,
     heap: BinaryHeap<Reverse<QueuePosition>>,
     slots: Vec<Option<Due>>,
@@ -119,7 +119,7 @@ impl Queue {
         self.slots.iter().flatten().any(is_it)
     }
 
-    /// Removes the events that are not to be kept.
+    /// Removes the events for which `keep` returns false. Arrivals always stay.
     pub(super) fn retain(&mut self, keep: fn(&Due) -> bool) {
         for Reverse(place) in std::mem::take(&mut self.heap) {
             match self.slots[place.slot()].take_if(|due| !keep(due)) {
@@ -149,7 +149,7 @@ impl Queue {
         arrivals[free] = arrival;
     }
 
-    /// Whether the next event is an arrival.
+    /// Whether the next event is the arrival of a record at a producer's application.
     #[inline]
     pub(super) fn is_arrival_next(&self) -> bool {
         let is_first = |arrival: &Arrival| self.heap.peek().is_none_or(|Reverse(place)| arrival.place < *place);
@@ -180,7 +180,7 @@ impl Queue {
         Some((place.at(), self.empty(place)))
     }
 
-    /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so only for rare
+    /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so use it only for rare
     /// operations.
     pub(super) fn take_out(&mut self, wanted: impl Fn(&Due) -> bool) -> Vec<Due> {
         let slots = &self.slots;

@@ -37,11 +37,12 @@ impl World {
         Self::with_dictionary(setup, Dictionary::default())
     }
 
-    /// A world whose keys have the ids that they have in another one.
+    /// Creates a world with an existing dictionary, so that its keys have the same ids as in another world.
     pub(super) fn with_dictionary(setup: &Setup, mut dictionary: Dictionary) -> Self {
         assert_bounds(setup);
         let setup = &with_a_group_for_each_topic(setup);
-        // A key's place in the dictionary decides which producer sends it, so links depend on this order.
+        // A key's index in the dictionary decides which producer sends it, so shared links to runs depend on this
+        // order.
         for role in [Role::Main].into_iter().chain(setup.groups[0].side_roles()) {
             dictionary.key(&setup.groups[0].name_for(role));
         }
@@ -126,7 +127,7 @@ impl World {
         self.script_start_us
     }
 
-    /// The moment up to which the script has been played: now, or when its rest was left out.
+    /// The time up to which the scenario's script has been played: now, or when the rest of the script was cancelled.
     #[must_use]
     pub fn script_end_us(&self) -> Micros {
         self.script_held_us.unwrap_or(self.now)
@@ -212,7 +213,8 @@ pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random
     producers
 }
 
-/// Creates the group's dead-letter topic, which permits share groups.
+/// Creates the initial state of the share groups. If a dead-letter topic is configured, creates it and permits share
+/// groups to write to it.
 fn share_states(setup: &Setup) -> ShareStates {
     let mut states = ShareStates::default();
     let topic = &setup.broker.sharing.dead_letter_topic;

@@ -4,8 +4,8 @@ use super::World;
 use crate::base::{BrokerId, NodeId};
 
 impl World {
-    /// The rack that a node runs in. Producers and consumers are dealt to the racks in turn, by their numbers. `None`
-    /// without racks, and for other nodes.
+    /// The rack that a node runs in. Producers and consumers are assigned to the racks round-robin, by their numbers.
+    /// `None` without racks, and for nodes that are not brokers, producers or consumers.
     #[must_use]
     pub fn zone_of(&self, node: NodeId) -> Option<&str> {
         let place = usize::from(node.number()).checked_sub(1)?;

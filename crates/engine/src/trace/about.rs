@@ -1,11 +1,12 @@
-//! Reads the subjects of a fact from its fields: the record, the broker and the client that it concerns.
+//! Reads from the fields of a fact which record, broker and client it concerns.
 
 use super::text::FieldValue;
 use super::{CommandFact, Fact};
 use crate::base::{BrokerId, KeyId, NodeId};
 
 impl Fact {
-    /// The value of the field `name`. `from-to` stands for the brokers of `from` that are not in `to`.
+    /// Returns the value of the field `name`, or `None` if the fact lacks it. A name such as `from-to` gives the
+    /// brokers of the field `from` that are not in `to`.
     #[must_use]
     pub fn field(&self, name: &str) -> Option<FieldValue> {
         if let Some((all, others)) = name.split_once('-') {
@@ -25,7 +26,8 @@ impl Fact {
         found
     }
 
-    /// The record that the fact concerns: its subject, and its sequence number within the subject.
+    /// The record that the fact concerns, as its subject (the entity that it is about) and its sequence number within
+    /// the subject. `None` if the fact is not about one record.
     #[must_use]
     pub fn record(&self) -> Option<(KeyId, u32)> {
         match (self.field("subject"), self.field("sequence")) {

@@ -1,18 +1,19 @@
-//! The latest events that an alert can lead back to.
+//! The latest events that can be the cause of an alert.
 
 use super::{CommandFact, Event, Fact};
 use crate::base::{EventId, NodeId};
 
-/// The latest event of each kind. They are kept apart, because a keyframe has only the last few events.
+/// The latest event of each kind that can cause an alert. They are stored separately, because a keyframe has only the
+/// last few events.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Causes {
-    /// An ISR has changed.
+    /// The latest change of an ISR.
     pub isr_changed: EventId,
-    /// A partition has lost its leader.
+    /// The latest event in which a partition lost its leader.
     pub leader_lost: EventId,
-    /// Something has made consumers slower, or given them more to do.
+    /// The latest event that made consumers slower, or gave them more work.
     pub slowdown: EventId,
-    /// A rate was set.
+    /// The latest command that set a produce rate above 0.
     pub rate: EventId,
 }
 

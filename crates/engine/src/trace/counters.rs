@@ -9,7 +9,7 @@ use crate::log::TransactionState;
 pub struct Counters {
     /// Records that `send()` has accepted into an accumulator.
     pub sent: u64,
-    /// Requests and responses.
+    /// The number of requests, responses and other messages sent.
     pub messages: u64,
     /// Total size of all messages, in bytes.
     pub bytes: u64,
@@ -17,15 +17,15 @@ pub struct Counters {
     pub throttled_ms: u64,
     /// Number of times that a broker learned of another leader or ISR.
     pub leader_changes: u64,
-    /// Transactions that are complete with a commit.
+    /// The number of transactions that have completed with a commit.
     pub transactions_committed: u64,
-    /// Transactions that are complete with an abort.
+    /// The number of transactions that have completed with an abort.
     pub transactions_aborted: u64,
-    /// How often a call of a producer has thrown, by the names of call and exception.
+    /// How often a producer's or consumer's call has thrown, by the names of the call and the exception.
     pub thrown: ShortMap<(&'static str, &'static str), u64>,
     /// Sums for the work queue.
     pub work: WorkCounters,
-    /// The events that alerts lead back to.
+    /// The latest events that can be the cause of an alert.
     pub causes: Causes,
 }
 

@@ -7,18 +7,18 @@ use std::hash::{Hash, Hasher};
 /// multipliers", 2021).
 const MULTIPLIER: u64 = 0xf135_7aea_2e62_a9c5;
 
-/// A hash chain over all events. It tells runs apart, and is no protection against forgery.
+/// A hash chain over all events. It tells runs apart, but is not cryptographic.
 ///
-/// Hashing is the most frequent operation of a run. The fast hashers on crates.io give other values in wasm than
+/// Hashing is the most frequent operation of a run. The fast hashers on crates.io give different values in wasm and
 /// natively, or need 128-bit products, which wasm lacks.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Digest(u64);
 
 impl Digest {
-    /// Inlined, so that a caller that knows the fact hashes its fields in registers.
+    /// Adds an event to the digest. Inlined, so that a caller that knows the fact hashes its fields in registers.
     #[inline(always)]
     pub(super) fn add(&mut self, event: &Event) {
-        // The id follows from the place in the chain.
+        // The id is not hashed, because it follows from the event's position in the chain.
         let mut fields = Fields(0);
         event.at.hash(&mut fields);
         event.cause.hash(&mut fields);

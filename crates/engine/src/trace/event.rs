@@ -9,6 +9,7 @@ use std::ops::Range;
 
 /// An event: a fact, with its time, its node and its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[allow(missing_docs)] // Plain data.
 pub struct Event {
     /// Number of the event, from 1.
     pub id: EventId,
@@ -18,7 +19,6 @@ pub struct Event {
     pub node: NodeId,
     /// The event that caused this one; 0 for none.
     pub cause: EventId,
-    /// The fact.
     pub fact: Fact,
 }
 
@@ -34,7 +34,7 @@ pub struct Trace {
     pub(crate) groups: Groups,
 }
 
-/// The kept events, while they are out of their trace.
+/// The retained events of a trace, while they are temporarily taken out of it.
 pub(crate) struct Events(Latest<Event>);
 
 impl Trace {
@@ -65,8 +65,8 @@ impl Trace {
         event.id
     }
 
-    /// As [`Trace::record`], for the two facts that occur once per record. Inlined into its callers, which know the
-    /// fact, so that only the affected sums are updated.
+    /// A fast path of [`Trace::record`] for the two facts that occur once per record, `RecordSent` and
+    /// `RecordProcessed`. Inlined into its callers, which know the fact, so that only the affected sums are updated.
     #[inline(always)]
     pub(crate) fn record_often(&mut self, at: Micros, node: NodeId, cause: EventId, fact: Fact) -> EventId {
         let event = Event {
@@ -169,8 +169,8 @@ impl Trace {
         self.next - self.events.len() as EventId
     }
 
-    /// The numbers of the events that are missing although the limit has room for them, because the run has continued
-    /// from a keyframe.
+    /// The ids of the events that the trace has capacity for but lacks, because the run has continued from a keyframe.
+    /// `None` if no event is missing.
     #[must_use]
     pub fn missing(&self) -> Option<Range<EventId>> {
         let oldest = self.next.saturating_sub(self.events.limit() as EventId).max(1);
@@ -189,7 +189,7 @@ impl Trace {
         self.events = events.0;
     }
 
-    /// Puts the older events of the same run in front of the kept ones.
+    /// Prepends the older events of `earlier`, a trace of the same run, to the retained events.
     pub(crate) fn recall(&mut self, earlier: Self) {
         let older = earlier.before(self.first()).count();
         let mut all = earlier.events;

@@ -7,7 +7,7 @@ use crate::base::{KeyId, NodeId};
 #[derive(Debug, Clone, Default)]
 pub struct Groups {
     all: Vec<GroupHistory>,
-    /// By consumer: the index of its group.
+    /// The index in `all` of each consumer's group, in the order of the consumers' numbers.
     consumers: Vec<usize>,
 }
 

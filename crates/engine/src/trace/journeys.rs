@@ -1,4 +1,5 @@
-//! The journeys of records whose first processing attempt failed: the places where they were, and the results there.
+//! The journeys of records whose first processing attempt failed: the partitions that they passed through, and the
+//! outcome in each.
 
 use super::{Event, Fact};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, Offset, PartitionId};
@@ -6,10 +7,10 @@ use crate::local_call::Destination;
 use crate::log::FailureWhy;
 use std::collections::{BTreeMap, VecDeque};
 
-/// A step in the journey of a record.
+/// One step in the history of a record whose processing has failed, such as an attempt or a move to a retry topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct JourneyStep {
-    /// Time of the step.
     pub at_us: Micros,
     /// The node whose application had the record.
     pub node: NodeId,
@@ -17,27 +18,25 @@ pub struct JourneyStep {
     pub partition: PartitionId,
     /// The offset of the record at this step.
     pub offset: Offset,
-    /// The kind of the step.
     pub what: JourneyWhat,
-    /// The event of the step.
+    /// The trace event of the step.
     pub event: EventId,
 }
 
-/// The kind of a journey step.
+/// The kind of one step in the history of a record whose processing has failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum JourneyWhat {
     /// A processing attempt failed.
     Failed {
         /// Attempt number, from 1.
         attempt: u32,
-        /// Reason of the failure.
         why: FailureWhy,
     },
     /// The record crashed the process that was processing it.
     Crashed,
     /// The application sent the record to another topic.
     SentOn {
-        /// The destination.
         to: Destination,
         /// Time before which the record is not processed again.
         due_us: Micros,
@@ -46,7 +45,7 @@ pub enum JourneyWhat {
     },
     /// The record is stored at its destination.
     Stored,
-    /// The copy could not be written.
+    /// The retry record or dead letter could not be written.
     CopyFailed(ErrorCode),
     /// The dead-letter consumer fetched the record, so that a person can inspect it.
     DeadLetter,
@@ -56,7 +55,8 @@ pub enum JourneyWhat {
     Processed,
 }
 
-/// The journeys of the records that failed last, at most [`Journeys::RECORDS`] of [`Journeys::STEPS`] steps.
+/// The histories of the records that failed most recently: at most [`Journeys::RECORDS`] records, with up to
+/// [`Journeys::STEPS`] steps each.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Journeys {
     of: BTreeMap<(KeyId, u32), Vec<JourneyStep>>,
@@ -65,7 +65,7 @@ pub(super) struct Journeys {
 }
 
 impl Journeys {
-    /// Highest number of records. A new one replaces the one that failed first.
+    /// The maximum number of records that are tracked. A new one replaces the one that failed first.
     pub(super) const RECORDS: usize = 2_000;
     /// Highest number of steps per record. Later steps are dropped.
     pub(super) const STEPS: usize = 100;

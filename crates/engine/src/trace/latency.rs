@@ -7,7 +7,7 @@ use crate::base::Micros;
 
 /// Number of buckets per power of two.
 const HALF: usize = 128;
-/// Number of significant bits. Longer values (above 19 hours) count as the longest.
+/// The number of bits of the largest value. Longer latencies (above 19 hours) are clamped to it.
 const BITS: u32 = 36;
 
 /// A histogram of times in microseconds.

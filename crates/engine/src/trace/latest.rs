@@ -6,7 +6,7 @@ use std::slice::Iter;
 /// Keeps the latest `limit` elements. When it is full, a new element replaces the oldest.
 #[derive(Debug, Clone)]
 pub(super) struct Latest<T> {
-    /// When the buffer is full, the oldest element is at `oldest`, and the newest just before it.
+    /// The stored elements. When the buffer is full, the oldest is at `oldest`, and the newest just before it.
     elements: Vec<T>,
     oldest: usize,
     limit: usize,

@@ -1,35 +1,35 @@
 //! Partial counts: the number of records that each consumer's application has processed per key. This models an
 //! application that counts clicks and sees only the keys of its records.
 //!
-//! If a subject has several keys, no single count has its total: a reader must fetch all counts and add them up. That
-//! is the cost of salting for readers. The counts are stored, and not derived from other metrics, so that a check can
-//! compare their sum with the sent records.
+//! If a subject (the entity that records are about) has several keys, no single count has its total: a reader must
+//! fetch all counts and add them up. That is the cost of salting for readers. The counts are stored, and not derived
+//! from other metrics, so that a check can compare their sum with the sent records.
 
 use crate::base::{KeyId, NodeId, grown};
 
-/// The records with one key that one consumer has processed.
+/// The number of records with one key that one consumer has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct PartialCount {
-    /// Number of the consumer.
+    /// The consumer's number, from 1.
     pub consumer: u8,
-    /// The key; the subject for records without a key.
+    /// The records' key, or their subject if they have no key.
     pub key: KeyId,
-    /// Number of records.
     pub count: u64,
 }
 
-/// The counts, by consumer and key.
+/// The numbers of processed records, by consumer and key.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Partials {
-    /// By consumer, then by the key's index in the dictionary.
+    /// The counts, indexed by consumer number, then by the key's index in the dictionary.
     counts: Vec<Vec<u32>>,
-    /// By key: whether it is in the `keys` of a subject.
+    /// For each key, whether it is in the `keys` of a subject.
     listed: Vec<bool>,
-    /// By subject.
+    /// The parts of each subject's total, by the subject's index in the dictionary.
     subjects: Vec<Sum>,
 }
 
-/// The parts of a subject's total.
+/// The partial counts that make up the total of one subject, whose records may be spread over several keys.
 #[derive(Debug, Clone, Default)]
 struct Sum {
     /// Keys of the subject that have a count.
@@ -41,8 +41,8 @@ struct Sum {
 }
 
 impl Partials {
-    /// Starts with the number of processed records per subject. Until now, each subject was its own only key, so its
-    /// total is one count.
+    /// Creates the counts from the number of records processed so far per subject. Until now, each subject had only
+    /// itself as key, so its total is one count.
     pub(super) fn beginning(before: impl Iterator<Item = u64>) -> Self {
         let sum = |before| Sum {
             partials: u32::from(before > 0),
@@ -82,7 +82,8 @@ impl Partials {
         (sum.before + sum.keys.iter().map(of_key).sum::<u64>(), sum.partials)
     }
 
-    /// Each count of a subject since the beginning that is not zero, by consumer.
+    /// Returns the non-zero partial counts of a subject, ordered by consumer. Records from before counting by key began
+    /// are not included.
     pub(super) fn counts(&self, subject: KeyId) -> impl Iterator<Item = PartialCount> {
         let keys = self.subjects.get(subject.index()).map_or(&[][..], |sum| &sum.keys);
         (0..=u8::MAX).zip(&self.counts).flat_map(move |(consumer, counts)| {

@@ -5,8 +5,8 @@ use super::{Fact, Names};
 use crate::base::{Dictionary, ErrorCode, KeyId, TopicId};
 use crate::wire::{Acl, AclOperation, ResourceType};
 
-/// A user's right to do one thing with one resource. Texts get the fields `user`, `operation`, `resource_type` and
-/// `resource`.
+/// A user's permission for one operation on one resource. Text templates get the fields `user`, `operation`,
+/// `resource_type` and `resource`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
 pub struct Permission {
@@ -21,12 +21,13 @@ pub struct Permission {
 pub enum ResourceName {
     /// A topic that exists, by its id.
     Topic(TopicId),
-    /// Any other.
+    /// Any resource other than an existing topic, by the dictionary id of its name.
     Text(Option<KeyId>),
 }
 
 impl Permission {
-    /// The permission on a resource with that name. The dictionary has the names of all requests with a login.
+    /// Creates the permission on the resource called `name`. The dictionary already has the names from all
+    /// authenticated requests.
     pub(crate) fn new(
         user: &str,
         operation: AclOperation,
@@ -42,7 +43,7 @@ impl Permission {
         }
     }
 
-    /// The ACL that allows exactly this.
+    /// Returns the ACL that grants exactly this permission.
     #[must_use]
     pub fn acl(self, names: Names) -> Acl {
         let text = |key: Option<KeyId>| key.map_or("", |key| &**names.dictionary.key_text(key));
@@ -78,7 +79,7 @@ impl Field for Permission {
 }
 
 impl Fact {
-    /// An exception that fails no record by itself.
+    /// The fact of an authorization error that does not by itself fail a `send()`.
     pub(crate) fn not_authorized(error: ErrorCode, permission: Permission) -> Self {
         Self::NotAuthorized {
             error,
@@ -87,7 +88,7 @@ impl Fact {
         }
     }
 
-    /// The exception of a consumer that cannot authenticate.
+    /// The fact that a consumer's `poll()` has thrown because authentication failed.
     pub(crate) fn poll_cannot_authenticate() -> Self {
         Self::CallThrew {
             call: "poll",

@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// The names of keys, topics and brokers, which events only refer to by id.
 #[derive(Debug, Clone, Copy)]
 pub struct Names<'a> {
-    /// Keys.
+    /// The dictionary with the texts of keys.
     pub dictionary: &'a Dictionary,
     /// Topic names, by id.
     pub topics: &'a [Arc<str>],
@@ -36,7 +36,7 @@ impl<'a> Names<'a> {
     }
 }
 
-/// The style of a trace.
+/// Formats nodes, partitions and reasons as they appear in the lines of a trace.
 impl Style for Names<'_> {
     fn names(&self) -> Names<'_> {
         *self

@@ -20,9 +20,9 @@ pub struct Reads {
     pub latency_sum_us: u64,
     /// Distribution of these latencies.
     pub latency: LatencyHistogram,
-    /// By partition, without the records of retry topics.
+    /// The sums of each partition, without the records of retry topics.
     pub partitions: Vec<PartitionReads>,
-    /// By subject.
+    /// The sums of each subject (the entity that records are about), by its index in the dictionary.
     pub subjects: Vec<SubjectReads>,
     /// Sums over records that could not be processed.
     pub retries: RetryCounters,
@@ -32,14 +32,14 @@ pub struct Reads {
     pub commits_timed_out: u64,
     /// Offset commits that the coordinator refused, not counting rebalances and a coordinator that has moved.
     pub commits_refused: u64,
-    /// The error of the last of them.
+    /// The error of the last commit that counts in `commits_refused`.
     pub last_commit_error: Option<ErrorCode>,
     /// The indexes of the topic and of the group in the setup.
     pub(super) of: (usize, usize),
     /// The id of the topic, once it exists.
     pub(super) topic: Option<TopicId>,
     pub(super) journeys: Journeys,
-    /// The merge step, with `order.repair`.
+    /// The merge step that restores the order of each subject's records; `None` without `order.repair`.
     pub(super) merge: Option<Box<Merge>>,
     /// Partial counts, once a rule has spread a subject over several keys.
     pub(super) partials: Option<Box<Partials>>,
@@ -58,7 +58,7 @@ pub struct PartitionReads {
 pub struct SubjectReads {
     /// Records that were processed.
     pub processed: u64,
-    /// Records that were processed after a later one.
+    /// The number of the subject's records that were processed after a later one.
     pub out_of_order: u64,
     highest: u32,
 }
@@ -83,7 +83,8 @@ pub struct RetryCounters {
 }
 
 impl RetryCounters {
-    /// A copy that the application has given up no longer counts as sent.
+    /// Counts a failed write of a retry record, dead letter or redrive. Unless the application sends it again, the
+    /// record no longer counts as sent.
     fn add_failed_retry_write(&mut self, to: Destination, is_resent: bool) {
         self.failed_retry_writes += 1;
         let sent = match to {
@@ -95,7 +96,7 @@ impl RetryCounters {
     }
 }
 
-/// Whether a commit meets this error in normal operation, and simply comes again.
+/// Whether a commit gets this error in normal operation, and is simply retried.
 fn is_routine(error: ErrorCode) -> bool {
     use ErrorCode::{CoordinatorLoadInProgress, NotCoordinator, RebalanceInProgress, StaleMemberEpoch};
     matches!(
@@ -111,13 +112,13 @@ impl Reads {
         self.commits_refused + self.commits_timed_out
     }
 
-    /// The sums of a subject.
+    /// The counts of processed records for one subject (the entity that records are about).
     #[must_use]
     pub fn about(&self, subject: KeyId) -> SubjectReads {
         self.subjects.get(subject.index()).copied().unwrap_or_default()
     }
 
-    /// Records per second of a partition that were processed, averaged over the seconds before `now`.
+    /// The number of a partition's records that were processed per second, averaged over the seconds before `now`.
     #[must_use]
     pub fn out_per_s(&self, partition: u16, now: Micros) -> u32 {
         self.partitions
@@ -125,8 +126,8 @@ impl Reads {
             .map_or(0, |read| read.recent.per_s(now))
     }
 
-    /// Number of processed records about a subject, summed over the counts of each consumer and key; and the number of
-    /// these counts. While every record has its subject as key, there is one count.
+    /// Returns the number of processed records about a subject, and how many partial counts (one per consumer and key)
+    /// it is summed from. While every record has its subject as key, there is one count.
     #[must_use]
     pub fn total_about(&self, subject: KeyId) -> (u64, u32) {
         match &self.partials {
@@ -138,8 +139,8 @@ impl Reads {
         }
     }
 
-    /// The counts of a subject since a rule first spread subjects over several keys, by consumer. The rest of its
-    /// [total](Self::total_about) was counted before that.
+    /// The partial counts of a subject, by consumer, since a key rule such as salting first spread subjects over
+    /// several keys. The rest of its [total](Self::total_about) was counted before that.
     pub fn partial_counts(&self, subject: KeyId) -> impl Iterator<Item = super::PartialCount> {
         self.partials.iter().flat_map(move |partials| partials.counts(subject))
     }
@@ -153,26 +154,27 @@ impl Reads {
         }
     }
 
-    /// Metrics of the merge step at `now`; `None` without a merge step.
+    /// The metrics at `now` of the merge step, which restores the order of records; `None` without a merge step.
     #[must_use]
     pub fn merge_metrics(&self, now: Micros) -> Option<MergeMetrics> {
         self.merge.as_ref().map(|merge| merge.metrics(now))
     }
 
-    /// Number of records about a subject that the merge step holds.
+    /// The number of records about a subject that the merge step holds back to restore their order.
     #[must_use]
     pub(crate) fn held_about(&self, subject: KeyId) -> u64 {
         self.merge.as_ref().map_or(0, |merge| merge.held_about(subject))
     }
 
-    /// Up to which sequence number the merge step has finished a subject, and how many of those records it has given up
-    /// and not received since; `None` without a merge step.
+    /// Returns the sequence number up to which the merge step has finished a subject, and how many of those records it
+    /// gave up waiting for and has not received since. `None` without a merge step.
     #[must_use]
     pub fn merged_about(&self, subject: KeyId) -> Option<(u32, u64)> {
         self.merge.as_ref().map(|merge| merge.done_about(subject))
     }
 
-    /// The steps of a record that failed at least once. Old histories are dropped.
+    /// The history of a record whose processing failed at least once. Empty for other records, and for old ones whose
+    /// history was dropped.
     #[must_use]
     pub fn journey(&self, subject: KeyId, sequence: u32) -> &[JourneyStep] {
         self.journeys.of(subject, sequence)

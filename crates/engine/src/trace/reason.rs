@@ -16,13 +16,13 @@ macro_rules! reasons {
         }
 
         impl $name {
-            /// The text for a trace.
+            /// The text of this reason in a line of the trace.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self { $(Self::$variant => $trace,)* }
             }
 
-            /// The text for the page.
+            /// The text of this reason on the web page.
             #[must_use]
             pub fn words(self) -> &'static str {
                 match self { $(Self::$variant => [$($page,)? $trace][0],)* }
@@ -43,7 +43,7 @@ macro_rules! reasons {
         }
     )*
 
-        /// Any of these enums, as a value for texts.
+        /// A value of any enum that `reasons!` declares, for use in text templates.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[allow(missing_docs)] // Each variant has the name of its type.
         pub enum Reason {
@@ -51,13 +51,13 @@ macro_rules! reasons {
         }
 
         impl Reason {
-            /// The text for a trace.
+            /// The text of this reason in a line of the trace.
             #[must_use]
             pub fn name(self) -> &'static str {
                 match self { $(Self::$name(reason) => reason.name(),)* }
             }
 
-            /// The text for the page.
+            /// The text of this reason on the web page.
             #[must_use]
             pub fn words(self) -> &'static str {
                 match self { $(Self::$name(reason) => reason.words(),)* }
@@ -78,7 +78,7 @@ reasons! {
         Restarted: "it has registered again", "it has restarted";
     }
 
-    /// Why a replica was elected. The usual reasons add nothing to the line of a trace.
+    /// Why a replica was elected leader. The usual reasons have an empty text in the trace.
     Election {
         First: "", "the first live replica in the assignment" ["replication.factor"];
         FromIsr: "", "the first live replica in the ISR" ["replication.factor"];
@@ -143,7 +143,7 @@ reasons! {
         CopyFailed: "its copy is not stored", "the copy of the next record cannot be written";
     }
 
-    /// A step of records in a share group (KIP-932).
+    /// A change in the delivery state of records in a share group (KIP-932).
     ShareStep {
         Acquired: "acquired by",
             "gave {records} of {partition} from offset {first} to {member}, delivery {delivery_count}: no other \

@@ -1,16 +1,15 @@
-//! A summary of a message, as a trace keeps it.
+//! A summary of a request or response, in the form that the trace stores.
 
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
 use crate::wire::{Acks, Api, FetchedPartition, Message, RequestBody, ResponseBody};
 
 /// A summary of a sent message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[allow(missing_docs)] // Plain data.
 pub struct Sent {
     /// The receiver.
     pub to: NodeId,
-    /// The API of the request or response.
     pub api: Api,
-    /// Whether the message is a response.
     pub response: bool,
     /// The first partition with records or an error, or else the first partition in the message.
     pub partition: Option<PartitionId>,
@@ -29,7 +28,6 @@ pub struct Sent {
 }
 
 impl Sent {
-    /// Summarizes `message`.
     #[must_use]
     pub(crate) fn from_message(to: NodeId, message: &Message, bytes: u32) -> Self {
         let mut sent = Sent {
@@ -60,7 +58,7 @@ impl Sent {
         sent
     }
 
-    /// The template of its line in a trace.
+    /// Returns the text template for the message's line in a trace.
     pub(super) fn line(&self) -> String {
         let fetches = matches!(self.api, Api::Fetch | Api::FetchMetadataLog);
         let nothing_new = self.records == 0 && self.error == ErrorCode::None;
@@ -83,7 +81,7 @@ impl Sent {
             .collect()
     }
 
-    /// The template of its sentence on the page.
+    /// Returns the text template for the sentence that describes the message in the UI.
     pub(super) fn sentence(&self) -> &'static str {
         let place = self.partition.is_some();
         match (self.api, self.response, place) {

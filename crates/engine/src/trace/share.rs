@@ -1,26 +1,26 @@
-//! Events of share groups, and the sums over them.
+//! Events of share groups, and their counters.
 
 use super::ShareStep;
 use crate::base::{Intervals, KeyId, NodeId, Offset, PartitionId, ShortMap};
 
-/// A step of some consecutive records in a share group.
+/// An event of a range of consecutive records in a share group, such as their acquisition or release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareFact {
-    /// The step.
+    /// The kind of event.
     pub step: ShareStep,
-    /// The member that has acquired the records, or had.
+    /// The member that holds or held the acquisition lock of the records.
     pub member: NodeId,
-    /// The partition of the records.
     pub partition: PartitionId,
     /// Offset of the first record.
     pub first: Offset,
     /// Number of records.
     pub records: u32,
-    /// The highest delivery count among them.
+    /// The highest delivery count among the records.
     pub delivery_count: u16,
 }
 
-/// Sums over all share groups.
+/// Totals over all share groups.
 #[derive(Debug, Clone, Default)]
 pub struct ShareCounters {
     /// Deliveries of records, including repeated ones.
@@ -53,15 +53,15 @@ pub struct ShareCounters {
     pub failed: u64,
     /// Records that applications processed, although their group had processed them before.
     pub processed_again: u64,
-    /// Records that were processed after a later one about the same subject.
+    /// Records that were processed after a later record with the same subject.
     pub out_of_order: u64,
-    /// By group, from 0.
+    /// The counters of each share group, by group index.
     groups: Vec<ShareGroupCounters>,
     /// By member and partition: the offsets that the member failed on, rejected, or held until they were archived.
     given_up: ShortMap<(NodeId, u16), Intervals>,
 }
 
-/// Sums of one share group.
+/// The counters of one share group.
 #[derive(Debug, Clone, Default)]
 pub struct ShareGroupCounters {
     /// Records that the group has processed, each counted once.
@@ -124,7 +124,7 @@ impl ShareCounters {
         offsets.is_some_and(|offsets| u32::try_from(offset).is_ok_and(|offset| offsets.contains(offset)))
     }
 
-    /// The sums of a share group, by its index from 0; `None` before it has processed a record.
+    /// Returns the counters of the share group at index `group`, or `None` if there are none yet.
     #[must_use]
     pub fn group(&self, group: usize) -> Option<&ShareGroupCounters> {
         self.groups.get(group)

@@ -1,4 +1,4 @@
-//! Books each event to the topic or the group that it belongs to.
+//! Attributes each event to the counters of its topic or group.
 
 use super::merge::Merge;
 use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, Writes, fatal_errors};
@@ -6,29 +6,29 @@ use crate::base::{KeyId, Limits, Micros, NodeId, PartitionId, TopicId, grown};
 use crate::log::{Batch, Record};
 use std::ops::Range;
 
-/// The sums of each topic, and of each group for each topic that it reads. Topics and groups have the indexes that
-/// they have in the setup.
+/// The counters of each topic, and of each group for each topic that it reads. Topics and groups have the same indexes
+/// as in the setup.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Statistics {
-    /// By topic.
+    /// The write counters, by topic index.
     writes: Vec<Writes>,
-    /// By topic: its id, once it exists.
+    /// The id of each topic, by topic index; `None` until the topic is created.
     ids: Vec<Option<TopicId>>,
-    /// Group after group.
+    /// The read counters of each pair of a group and a topic, sorted by group.
     reads: Vec<Reads>,
-    /// By producer: its topic.
+    /// The topic index of each producer.
     producers: Vec<usize>,
-    /// By consumer: its group's part of `reads`.
+    /// For each consumer, the range of `reads` that belongs to its group.
     consumers: Vec<Range<usize>>,
     has_merges: bool,
     has_partials: bool,
-    /// The topic that MirrorMaker copies from this region.
+    /// The index of the topic that MirrorMaker replicates from this region.
     pub(crate) mirrored: Option<usize>,
     pub(crate) fatal_errors: Vec<FatalErrors>,
 }
 
 impl Statistics {
-    /// Adds the next topic, with the next producers.
+    /// Adds a topic at the next index, and assigns the next `producers` producer numbers to it.
     pub(crate) fn add_topic(&mut self, producers: u8) {
         self.producers
             .extend(std::iter::repeat_n(self.writes.len(), producers.into()));
@@ -36,7 +36,8 @@ impl Statistics {
         self.ids.push(None);
     }
 
-    /// Adds a topic that the newest group reads. With a timeout, a merge step puts the records back in order.
+    /// Subscribes the most recently added group to a topic. With `merge_timeout_us`, a merge step after the consumers
+    /// puts the records back in order.
     pub(crate) fn subscribe(&mut self, topic: usize, group: usize, merge_timeout_us: Option<Micros>) {
         self.has_merges |= merge_timeout_us.is_some();
         self.reads.push(Reads {
@@ -47,7 +48,7 @@ impl Statistics {
         });
     }
 
-    /// Adds a topic to those that an earlier group reads. That group has no consumers.
+    /// Subscribes a group that was added earlier to one more topic. The group must have no consumers.
     pub(crate) fn subscribe_later(&mut self, topic: usize, group: usize) {
         let index = self.reads.partition_point(|reads| reads.of.1 <= group);
         let reads = Reads {
@@ -61,7 +62,7 @@ impl Statistics {
         }
     }
 
-    /// Takes a topic away from a group that has no consumers, if it reads it.
+    /// Unsubscribes a group from a topic, if it reads that topic. The group must have no consumers.
     pub(crate) fn unsubscribe(&mut self, topic: usize, group: usize) {
         if let Some(index) = self.reads.iter().position(|reads| reads.of == (topic, group)) {
             self.reads.remove(index);
@@ -71,13 +72,14 @@ impl Statistics {
         }
     }
 
-    /// Adds the next consumer. Those of a group's retry topics and dead-letter topic work for that group.
+    /// Adds the next consumer to `group`. Consumers of a group's retry topics and dead-letter topic count as part of
+    /// that group.
     pub(crate) fn add_consumer(&mut self, group: usize) {
         let before = |group| self.reads.partition_point(|reads| reads.of.1 < group);
         self.consumers.push(before(group)..before(group + 1));
     }
 
-    /// Forgets the sums of a topic that was deleted and is created again.
+    /// Resets the counters of a topic that was deleted and is created again.
     pub(crate) fn restart_topic(&mut self, topic: usize) {
         self.writes[topic] = Writes::default();
         for reads in self.readers(topic) {
@@ -98,7 +100,8 @@ impl Statistics {
         self.ids[topic]
     }
 
-    /// The index of a topic of the setup; `None` for retry topics and for Kafka's own.
+    /// Returns the index in the setup of the topic with this id, or `None` for retry topics and Kafka's internal
+    /// topics.
     pub(crate) fn topic_with(&self, id: TopicId) -> Option<usize> {
         self.ids.iter().position(|known| *known == Some(id))
     }
@@ -107,25 +110,25 @@ impl Statistics {
         &self.writes[topic]
     }
 
-    /// `None` if the group does not read the topic.
+    /// Returns the read counters of a group for a topic, or `None` if the group does not read the topic.
     pub(crate) fn reads(&self, topic: usize, group: usize) -> Option<&Reads> {
         self.reads.iter().find(|reads| reads.of == (topic, group))
     }
 
-    /// The groups that read a topic, ascending.
+    /// Returns the indexes of the groups that read a topic, in ascending order.
     pub(crate) fn groups_reading(&self, topic: usize) -> impl Iterator<Item = usize> {
         let own = self.reads.iter().filter(move |reads| reads.of.0 == topic);
         own.map(|reads| reads.of.1)
     }
 
-    /// The topic of a producer.
+    /// Returns the index of the topic that a producer writes to, or `None` if `node` is not a known producer.
     #[inline]
     pub(crate) fn topic_of(&self, node: NodeId) -> Option<usize> {
         let NodeId::Producer(number) = node else { return None };
         self.producers.get(usize::from(number).wrapping_sub(1)).copied()
     }
 
-    /// The group that a consumer or its relay works for.
+    /// Returns the group index of a consumer, or of the producer in its process (its relay). `None` for other nodes.
     #[inline]
     pub(crate) fn group_of(&self, node: NodeId) -> Option<usize> {
         self.part_of(node).next().map(|first| self.reads[first].of.1)
@@ -152,7 +155,8 @@ impl Statistics {
         self.writes.get_mut(topic)
     }
 
-    /// Only a group with one topic has retry topics, so any other partition counts for that topic.
+    /// Returns the read counters of the consumer's group for the topic of `partition`. If the group reads only one
+    /// topic, every partition counts for that topic, because only such a group has retry topics.
     #[inline]
     pub(super) fn reads_of(&mut self, consumer: NodeId, partition: PartitionId) -> Option<&mut Reads> {
         let part = self.part_of(consumer);
@@ -220,7 +224,7 @@ impl Statistics {
         }
     }
 
-    /// Reports the records of an acknowledgement to an application or a system.
+    /// Reports records that a broker has acknowledged to a consumer's application or to a system around Kafka.
     pub(crate) fn relayed(&mut self, partition: PartitionId, records: &[Record]) {
         if let Some(topic) = self.topic_with(partition.topic) {
             let acknowledged = grown(&mut self.writes[topic].identities.acknowledged, partition.index.into());
@@ -262,7 +266,8 @@ impl Statistics {
         fatal_errors::add(&mut self.fatal_errors, node, error, now);
     }
 
-    /// Books an event. A relay sends records that were counted before, so they count apart.
+    /// Adds an event to the counters of its topic or group. Records that a consumer forwards were counted before, so
+    /// they have a separate counter.
     #[inline]
     pub(super) fn add(&mut self, event: &Event) {
         match (event.node, event.fact) {

@@ -1,4 +1,4 @@
-//! Texts about facts: templates with the names of fields in braces, and the format of each type of field.
+//! Renders facts as text: fills templates that have field names in braces, and formats each type of field.
 
 use super::readable::{Names, readable_time};
 use super::reason::Reason;
@@ -12,7 +12,7 @@ use crate::local_call::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, StoreCall, TransactionState};
 use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
 
-/// The value of a field, for texts.
+/// The value of a field of a fact, ready to be inserted into a text template.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Names and types are self-explanatory.
 pub enum FieldValue {
@@ -22,7 +22,7 @@ pub enum FieldValue {
     Topic(TopicId),
     Key(Option<KeyId>),
     Number(u64),
-    /// A number of records, written with its noun.
+    /// A number of records, formatted as `1 record` or `2 records`.
     Records(u32),
     Set(BrokerSet),
     List(BrokerList),
@@ -31,7 +31,7 @@ pub enum FieldValue {
     Reason(Reason),
 }
 
-/// A style of texts: a trace has `b1` and `orders-0`, the page has `broker 1` and `P0`.
+/// A way to name nodes and partitions in texts: a trace has `b1` and `orders-0`, the UI has `broker 1` and `P0`.
 #[allow(missing_docs)] // Each method formats its argument.
 pub trait Style {
     /// The names of keys and topics.
@@ -42,9 +42,9 @@ pub trait Style {
     fn reason(&self, reason: Reason) -> &'static str;
 }
 
-/// Replaces each name in braces by its value: `{partition}`. A form may follow the name: `{until_us:s}` and
-/// `{until_us:ms}` write microseconds as seconds and as milliseconds, `{records:n}` leaves out the noun.
-/// Any other form is a noun for a number: `{members:member}` writes `1 member` or `2 members`.
+/// Fills a template: replaces each name in braces, such as `{partition}`, by its value. A format may follow the name:
+/// `{until_us:s}` and `{until_us:ms}` write microseconds as seconds and as milliseconds, and `{records:n}` writes only
+/// the number. Any other format is a noun to put after a number: `{members:member}` writes `1 member` or `2 members`.
 #[must_use]
 pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) -> Option<FieldValue>) -> String {
     let mut text = String::with_capacity(2 * template.len());
@@ -86,7 +86,7 @@ fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
     text.push_str(&word);
 }
 
-/// The type of a field of a fact.
+/// A type that a field of a fact can have.
 pub(super) trait Field: Copy {
     /// Calls `tell` with the name and the value of the field, or of each of its parts. Implementations must not be
     /// inlined: there are hundreds of fields, and each would add a copy of the code to the download.
@@ -143,11 +143,11 @@ fields! {
     QuorumRole: |role| FieldValue::Text(role.name());
     QuotaType: |quota| FieldValue::Text(quota.name());
     Option<Acks>: |acks| FieldValue::Text(acks.map_or("", Acks::as_str));
-    // The number of the retry topic.
+    // The number of the retry topic; 0 for other destinations.
     Destination: |to| FieldValue::Number(if let Destination::Tier(tier) = to { tier.into() } else { 0 });
 }
 
-/// Also passes the name of the exception.
+/// Reports the description of the failure, and the name of its exception as the extra field `exception`.
 impl Field for FailureWhy {
     #[inline(never)]
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
@@ -163,7 +163,7 @@ impl Field for FailureWhy {
     }
 }
 
-/// A field with the name `records` is written with its noun.
+/// A field named `records` is formatted as `2 records`, any other as a bare number.
 impl Field for u32 {
     #[inline(never)]
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
@@ -200,12 +200,12 @@ impl Field for Option<PartitionId> {
     }
 }
 
-/// Passes no value, because commands have their own texts.
+/// Reports no value, because commands have their own text templates.
 impl Field for CommandFact {
     fn tell(self, _: &'static str, _: &mut dyn FnMut(&'static str, FieldValue)) {}
 }
 
-/// Implements [`Field`] for types whose parts are fields themselves.
+/// Implements [`Field`] for structs by delegating to the listed fields.
 macro_rules! parts {
     ($($type:ident { $($part:ident),* })*) => {$(
         impl Field for $type {

@@ -1,16 +1,16 @@
-//! Events of the work queue beside the topic, and the sums over them.
+//! Events of the plain work queue that runs beside the topic, and their counters.
 
 use super::WorkStep;
 use crate::base::{Intervals, KeyId};
 
-/// A step of a message in the work queue.
+/// An event of a message in the work queue, such as its delivery or deletion.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct WorkFact {
-    /// The step.
+    /// The kind of event.
     pub step: WorkStep,
-    /// The worker that the step concerns, from 1; 0 for none.
+    /// The number of the worker involved, from 1; 0 for none.
     pub worker: u8,
-    /// The subject of the record.
+    /// The subject of the message: the entity that it is about.
     pub subject: KeyId,
     /// Sequence number within the subject, from 1.
     pub sequence: u32,
@@ -18,14 +18,14 @@ pub struct WorkFact {
     pub receives: u32,
 }
 
-/// Sums over the work queue.
+/// The counters of the work queue.
 #[derive(Debug, Clone, Default)]
 pub struct WorkCounters {
     /// Messages that the queue accepted.
     pub queued: u64,
     /// Messages that the queue refused, because it was full.
     pub refused: u64,
-    /// Deliveries.
+    /// Deliveries of messages to workers, including repeated ones.
     pub delivered: u64,
     /// Messages that were acknowledged in time, and deleted.
     pub deleted: u64,
@@ -39,17 +39,17 @@ pub struct WorkCounters {
     pub processed: u64,
     /// Messages that were processed again.
     pub processed_again: u64,
-    /// Messages that were processed after a later one about the same subject.
+    /// Messages that were processed after a later message with the same subject.
     pub out_of_order: u64,
     /// Processing attempts that failed.
     pub failed: u64,
-    /// Number of finished messages by the number of their deliveries, from 1. The last entry includes all higher
-    /// numbers.
+    /// A histogram of deleted and dead-lettered messages by delivery count, starting at 1. The last bucket includes all
+    /// higher counts.
     pub by_receives: [u64; Self::MAX_RECEIVES],
     subjects: Vec<Worked>,
 }
 
-/// The processed records about one subject.
+/// The processing progress of the records of one subject.
 #[derive(Debug, Clone, Default)]
 struct Worked {
     done: Intervals,
@@ -102,13 +102,13 @@ impl WorkCounters {
         self.out_of_order += late;
     }
 
-    /// Records about a subject that were processed after a later one.
+    /// Returns how many records of `subject` were processed after a later one.
     #[must_use]
     pub(crate) fn out_of_order_about(&self, subject: KeyId) -> u64 {
         self.subjects.get(subject.index()).map_or(0, |about| about.out_of_order)
     }
 
-    /// Records about a subject that were processed at least once.
+    /// Returns how many records of `subject` were processed at least once.
     #[must_use]
     pub(crate) fn done_about(&self, subject: KeyId) -> u64 {
         self.subjects.get(subject.index()).map_or(0, |about| about.done.count())

@@ -1,4 +1,4 @@
-//! Sums over the records that were written to one topic.
+//! Counters of the records that were written to one topic.
 
 use super::ledger::Identities;
 use super::recent::Recent;
@@ -6,32 +6,32 @@ use super::{Event, Fact, Ledger, ShareCounters};
 use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, grown};
 use std::collections::BTreeMap;
 
-/// Sums over a topic and its producers.
+/// The write counters of a topic and its producers.
 #[derive(Debug, Clone, Default)]
 pub struct Writes {
     /// Records that `send()` has accepted into an accumulator.
     pub sent: u64,
-    /// Records that producers treat as stored, as far as `acks` tells.
+    /// Records that were acknowledged to their producers, at the configured `acks` level.
     pub acknowledged: u64,
     /// Records for which the application got an error.
     pub failed: u64,
     /// Records dropped because the queue at the source was full.
     pub dropped: u64,
-    /// Records that consumers' applications have written: results, and dead letters that were sent back.
+    /// Records that consumers' applications have produced: results, and redriven dead letters.
     pub relayed: u64,
-    /// Batches that left accumulators.
+    /// Batches that were drained from the producers' accumulators.
     pub batches: u64,
     /// Batches that were sent again.
     pub retried: u64,
-    /// By partition.
+    /// The counters of each partition, by partition index.
     pub partitions: Vec<PartitionWrites>,
-    /// By subject.
+    /// The counters of each subject, by the index of its `KeyId`.
     pub subjects: Vec<SubjectWrites>,
     /// The highest producer epoch so far.
     pub producer_epoch: ProducerEpoch,
     /// Failed records by error, without those that `send()` refused.
     pub failed_by_error: BTreeMap<ErrorCode, u64>,
-    /// Records for which `send()` was blocked for `max.block.ms`.
+    /// Records for which `send()` timed out after blocking for `max.block.ms`.
     pub send_timed_out: u64,
     /// Records for which `send()` has failed, because a broker has refused the credentials.
     pub unauthenticated: u64,
@@ -41,17 +41,17 @@ pub struct Writes {
     pub key_required: u64,
     /// Records that replicas have truncated, because their leader did not have them.
     pub truncated: u64,
-    /// Sums over the topic's share groups.
+    /// The counters of the topic's share groups.
     pub share: ShareCounters,
     /// The records that applications sent, and their acknowledgements.
     pub ledger: Ledger,
-    /// The numbers of the real clients that have written to the topic.
+    /// The node numbers of the real clients that have written to the topic.
     pub real_producers: Vec<u8>,
-    /// The records that count by their identity.
+    /// The records that are tracked by subject and sequence number, because the ledger cannot track them by ordinal.
     pub(crate) identities: Identities,
 }
 
-/// Sums over the records that were sent to a partition.
+/// The write counters of one partition.
 #[derive(Debug, Clone, Default)]
 pub struct PartitionWrites {
     /// Records sent to the partition.
@@ -63,21 +63,22 @@ pub struct PartitionWrites {
     /// Number of records by subject, for the first [`Writes::COUNTED_SUBJECTS`] subjects.
     by_subject: Vec<u32>,
     recent: Recent,
-    /// Records that left the accumulator, and the total size of their batches, for the average size of a record.
+    /// The number of records drained from the accumulator, and the bytes of their batches. Gives the average record
+    /// size.
     drained: (u64, u64),
 }
 
-/// Sums over the records that were sent about a subject.
+/// The write counters of one subject, the entity that a record is about.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct SubjectWrites {
-    /// Records sent about it.
+    /// Records sent with this subject.
     pub sent: u64,
-    /// Bit set of the partitions that its records went to.
+    /// Bit set of the partitions that the subject's records were sent to.
     partitions: [u64; Limits::MAX_PARTITIONS as usize / 64],
 }
 
 impl SubjectWrites {
-    /// Number of partitions that its records went to.
+    /// Number of partitions that the subject's records were sent to.
     #[must_use]
     pub fn partitions(&self) -> u32 {
         self.partitions.iter().map(|bits| bits.count_ones()).sum()
@@ -97,7 +98,8 @@ impl PartitionWrites {
         self.recent.per_s(now)
     }
 
-    /// Average size of `records` of its records in bytes, including their share of the batch headers.
+    /// Estimates the total bytes of `records` records from the partition's average record size, including batch
+    /// headers.
     #[must_use]
     pub fn bytes_of(&self, records: u64) -> u64 {
         let (drained, bytes) = self.drained;
@@ -105,14 +107,14 @@ impl PartitionWrites {
         u64::try_from(all).unwrap_or(u64::MAX)
     }
 
-    /// Number of its records about a subject.
+    /// Returns how many records of `subject` were sent to the partition.
     #[must_use]
     pub fn about(&self, subject: KeyId) -> u64 {
         self.by_subject.get(subject.index()).copied().map_or(0, u64::from)
     }
 
-    /// The `most` subjects with the most records, by index, and their counts, in descending order. One pass, because
-    /// each refresh of the screen calls it.
+    /// Returns the index and record count of up to `most` subjects with the most records, in descending order of count.
+    /// Makes a single pass, because it runs on each screen refresh.
     #[must_use]
     pub fn top(&self, most: usize) -> Vec<(usize, u64)> {
         let mut top: Vec<(usize, u64)> = Vec::with_capacity(most + 1);
@@ -130,7 +132,7 @@ impl PartitionWrites {
 }
 
 impl Writes {
-    /// Number of subjects that are counted per partition. Records of later subjects only count in the sums.
+    /// Number of subjects that are counted per partition. Records of later subjects count only in the totals.
     pub(crate) const COUNTED_SUBJECTS: usize = 4096;
 
     /// Counts acknowledged records of a consumer's application.
@@ -147,7 +149,7 @@ impl Writes {
         self.add(event);
     }
 
-    /// The sums of a subject.
+    /// Returns the write counters of `subject`.
     #[must_use]
     pub fn about(&self, subject: KeyId) -> SubjectWrites {
         self.subjects.get(subject.index()).copied().unwrap_or_default()

@@ -5,34 +5,35 @@ use crate::base::{BrokerId, ErrorCode, PartitionId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A request that only the active controller can answer (`EnvelopeRequest`).
+/// An admin request that a broker forwards, because only the active controller can handle it (`EnvelopeRequest`).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Envelope {
-    /// The change.
+    /// The forwarded request.
     pub request: ForwardedRequest,
     /// Whether the controller only checks the change, and writes nothing.
     pub validate_only: bool,
 }
 
-/// One change of the cluster. Kafka's requests can list several, which succeed or fail one by one.
+/// A single change of the cluster, forwarded to the controller. Kafka's requests can contain several, which succeed or
+/// fail independently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub enum ForwardedRequest {
-    /// `CreateTopics`.
+    /// Creates one topic (`CreateTopics`).
     CreateTopic(CreatableTopic),
-    /// `DeleteTopics`.
+    /// Deletes the topic with this name (`DeleteTopics`).
     DeleteTopic(Arc<str>),
     /// `CreatePartitions`.
     CreatePartitions {
-        /// The topic's name.
         topic: Arc<str>,
         /// The new number of partitions.
         count: u16,
-        /// The replicas of the new ones, if the administrator places them.
+        /// The manual replica assignment of the new partitions; empty for automatic placement.
         replicas: Vec<Vec<BrokerId>>,
     },
     /// `IncrementalAlterConfigs`, `AlterConfigs` or `AlterClientQuotas`.
     AlterConfigs {
-        /// As in [`ConfigEntry::resource`].
+        /// The resource to configure, such as `topics/orders`. See [`ConfigEntry::resource`].
         resource: Arc<str>,
         /// The names of the configs, each with its change.
         changes: Vec<(Arc<str>, ConfigChange)>,
@@ -41,48 +42,46 @@ pub enum ForwardedRequest {
     },
     /// `CreateAcls` or `DeleteAcls`, for exactly one ACL.
     AlterAcl {
-        /// The ACL.
         acl: Box<Acl>,
-        /// Whether it is added, or else removed.
+        /// Whether the ACL is added. If not, it is removed.
         is_added: bool,
     },
     /// `UpdateFeatures`.
     UpdateFeatures(FeatureUpdate),
     /// `ElectLeaders`.
     ElectLeader {
-        /// The partition.
         partition: PartitionId,
-        /// Whether the election is unclean. If not, it is that of the preferred leader.
+        /// Whether the election is unclean. If not, it is a preferred leader election.
         unclean: bool,
     },
     /// `AlterPartitionReassignments`.
     Reassign {
-        /// The partition.
         partition: PartitionId,
         /// The new replicas, the preferred leader first. `None` cancels a reassignment.
         replicas: Option<Vec<BrokerId>>,
-        /// Whether the number of replicas may change (KIP-860).
+        /// Whether the reassignment may change the replication factor (KIP-860).
         allows_other_factor: bool,
     },
 }
 
-/// A topic as a client asks for it (`CreatableTopic`).
+/// A topic in a client's CreateTopics request (`CreatableTopic`).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct CreatableTopic {
-    /// The topic's name.
     pub name: Arc<str>,
     /// Number of partitions; `None` for `num.partitions`.
     pub partitions: Option<u16>,
     /// Number of replicas of each partition; `None` for `default.replication.factor`.
     pub replication_factor: Option<u8>,
-    /// The replicas of each partition, if the administrator places them. Then both numbers are `None`.
+    /// The manual replica assignment of each partition; empty for automatic placement. If it is given, `partitions` and
+    /// `replication_factor` are `None`.
     pub replicas: Vec<Vec<BrokerId>>,
-    /// The topic's own configs: names and values.
+    /// The topic-level configs, as names and values.
     pub configs: Vec<(Arc<str>, Arc<str>)>,
 }
 
 impl CreatableTopic {
-    /// The topic's configs as entries of its resource.
+    /// Returns the topic's configs as entries of the resource `topics/NAME`.
     pub(crate) fn config_entries(&self) -> Vec<ConfigEntry> {
         let resource: Arc<str> = format!("topics/{}", self.name).into();
         let entry = |(name, value): &(Arc<str>, Arc<str>)| ConfigEntry {
@@ -99,9 +98,9 @@ impl CreatableTopic {
 pub enum ConfigChange {
     /// Sets the value.
     Set(Arc<str>),
-    /// Returns to the default.
+    /// Resets the config to its default.
     Delete,
-    /// Adds items to a list. They have commas between them.
+    /// Appends comma-separated items to a list config.
     Append(Arc<str>),
     /// Removes items from a list.
     Subtract(Arc<str>),
@@ -109,10 +108,10 @@ pub enum ConfigChange {
 
 /// The reason why the controller has refused a change (`ApiError`).
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct AdminRefusal {
-    /// Kafka's error.
     pub error: ErrorCode,
-    /// The message. Without one, clients show the usual message of the error.
+    /// The error message. With `None`, clients show the default message of the error code.
     pub message: Option<String>,
 }
 

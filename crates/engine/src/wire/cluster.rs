@@ -18,9 +18,9 @@ pub struct BrokerRegistrationRequest {
     pub rack: Option<Arc<str>>,
     /// The previous broker epoch, if the broker has shut down cleanly since (KIP-966, `CleanShutdownFileHandler`).
     pub previous_broker_epoch: Option<BrokerEpoch>,
-    /// Number of the broker's process. Tells a repeated request from a restarted broker.
+    /// The incarnation of the broker's process. Distinguishes a retried request from a restarted broker.
     pub incarnation: u32,
-    /// Stands for the levels of features that it supports.
+    /// The broker's Kafka version, which determines the feature levels that it supports.
     pub version: super::KafkaVersion,
 }
 
@@ -29,7 +29,8 @@ pub struct BrokerRegistrationRequest {
 pub struct BrokerRegistrationResponse {
     /// `NOT_CONTROLLER`, `DUPLICATE_BROKER_REGISTRATION`, `UNSUPPORTED_VERSION`.
     pub error: ErrorCode,
-    /// Offset of the registration record. The broker may be unfenced once it has applied that.
+    /// The new broker epoch: the offset of the registration record. The broker may be unfenced once it has applied that
+    /// record.
     pub broker_epoch: BrokerEpoch,
 }
 
@@ -38,11 +39,10 @@ pub struct BrokerRegistrationResponse {
 pub struct BrokerHeartbeatRequest {
     /// The sender's `node.id`.
     pub broker: BrokerId,
-    /// The broker epoch.
     pub broker_epoch: BrokerEpoch,
     /// The next metadata offset that the broker will apply.
     pub metadata_offset: Offset,
-    /// The broker requests a controlled shutdown.
+    /// Whether the broker requests a controlled shutdown.
     pub want_shut_down: bool,
 }
 
@@ -51,9 +51,9 @@ pub struct BrokerHeartbeatRequest {
 pub struct BrokerHeartbeatResponse {
     /// `NOT_CONTROLLER`, `STALE_BROKER_EPOCH`, `BROKER_ID_NOT_REGISTERED`.
     pub error: ErrorCode,
-    /// The broker is fenced: it may not lead.
+    /// Whether the broker is fenced, and so may not lead.
     pub fenced: bool,
-    /// The broker may stop now.
+    /// Whether the broker may shut down now.
     pub should_shut_down: bool,
 }
 
@@ -107,7 +107,7 @@ pub struct AlteredPartition {
     pub leader_epoch: LeaderEpoch,
     /// The current ISR.
     pub isr: Vec<BrokerId>,
-    /// Whether the leader has recovered.
+    /// Whether the leader has recovered from an unclean election.
     pub recovery: LeaderRecovery,
     /// The current partition epoch.
     pub partition_epoch: u32,
@@ -138,15 +138,14 @@ pub struct AllocateProducerIdsResponse {
 pub struct InitProducerIdResponse {
     /// `COORDINATOR_LOAD_IN_PROGRESS` while the broker has no block of ids.
     pub error: ErrorCode,
-    /// The id.
     pub producer_id: ProducerId,
-    /// The producer epoch.
     pub epoch: ProducerEpoch,
 }
 
 /// An administrator's request to the controller, as sent by `kafka-leader-election`, `kafka-topics --alter`,
 /// `kafka-reassign-partitions` or `kafka-configs --alter`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum AdminRequest {
     /// `ElectLeaders`, for all partitions of the topic.
     ElectLeaders {
@@ -167,19 +166,19 @@ pub enum AdminRequest {
         topic: Arc<str>,
         /// The new number of partitions.
         count: u16,
-        /// The replicas of the new ones, if the administrator places them.
+        /// The manual replica assignment of the new partitions; empty for automatic placement.
         replicas: Vec<Vec<BrokerId>>,
     },
-    /// `ElectLeaders` of single partitions. A partition that cannot get that leader stays as it is.
+    /// `ElectLeaders` for the listed partitions. A partition for which the election fails stays unchanged.
     ElectSomeLeaders {
-        /// The partitions; none stands for all.
+        /// The partitions to elect leaders for; empty for all.
         partitions: Vec<crate::base::PartitionId>,
-        /// Whether the election is unclean. If not, it is that of the preferred leader.
+        /// Whether the election is unclean. If not, it is a preferred leader election.
         unclean: bool,
     },
-    /// `AlterPartitionReassignments` without replicas.
+    /// Cancels the reassignment of a partition (`AlterPartitionReassignments` without replicas).
     CancelReassignment(crate::base::PartitionId),
-    /// `IncrementalAlterConfigs` of one resource, with Kafka's texts.
+    /// `IncrementalAlterConfigs` for one resource, with Kafka's config names and values as strings.
     AlterDynamicConfigs(Vec<super::ConfigEntry>),
     /// `AlterPartitionReassignments`, for one partition.
     Reassign {
@@ -194,9 +193,9 @@ pub enum AdminRequest {
     AlterConfigs {
         /// The topic's name.
         topic: Arc<str>,
-        /// `unclean.leader.election.enable`; `None` keeps it.
+        /// The new `unclean.leader.election.enable`; `None` leaves it unchanged.
         unclean: Option<bool>,
-        /// `min.insync.replicas`; `None` keeps it.
+        /// The new `min.insync.replicas`; `None` leaves it unchanged.
         min_insync_replicas: Option<u8>,
     },
     /// `IncrementalAlterConfigs` of the settings of a topic's logs.
@@ -217,12 +216,11 @@ pub enum AdminRequest {
     },
     /// `CreateAcls` or `DeleteAcls`, for exactly one ACL.
     AlterAcl {
-        /// The ACL.
         acl: Box<super::Acl>,
-        /// Whether it is added, or else removed.
+        /// Whether the ACL is added. If not, it is removed.
         is_added: bool,
     },
-    /// `AlterClientQuotas` of every client-id.
+    /// `AlterClientQuotas` for the default quota of all client ids.
     AlterClientQuotas {
         /// The kind of quota.
         quota: QuotaType,
@@ -238,7 +236,7 @@ pub enum LogChange {
     Retention(MaxMillis),
     /// `cleanup.policy`.
     Cleanup(CleanupPolicy),
-    /// All of them.
+    /// Replaces all log settings.
     All(Arc<LogConfig>),
 }
 
@@ -276,14 +274,14 @@ pub struct NewTopic {
     pub partitions: u16,
     /// Number of replicas of each partition.
     pub replication_factor: u8,
-    /// The replicas of each partition, if the administrator places them.
+    /// The manual replica assignment of each partition; empty for automatic placement.
     pub replicas: Vec<Vec<BrokerId>>,
     /// The topic's own `min.insync.replicas`.
     pub min_insync_replicas: Option<u8>,
     /// The topic's own `unclean.leader.election.enable`.
     pub unclean: Option<bool>,
-    /// The settings of its logs.
+    /// The topic's log settings.
     pub log: LogConfig,
-    /// Number of brokers to wait for.
+    /// The number of active brokers that the controller waits for before it creates the topic.
     pub when_brokers: u8,
 }

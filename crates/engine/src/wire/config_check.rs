@@ -3,7 +3,7 @@
 use super::{ConfigDefinition, ConfigEntry, rounded_outward};
 use crate::base::ErrorCode;
 
-/// Returns the value of a topic's config as Kafka shows it.
+/// Validates a topic config, and returns its value normalised as Kafka shows it.
 ///
 /// # Errors
 /// Kafka's message for an unknown name or an invalid value.
@@ -14,7 +14,8 @@ pub fn check_topic_config(name: &str, value: &str) -> Result<String, String> {
         .check(name, value)
 }
 
-/// Checks the names and values of a topic's configs beyond their types (`LogConfig.validate`).
+/// Checks the rules for a topic's configs that go beyond their types: the format of throttled replica lists, and the
+/// order of the compaction lags (`LogConfig.validate`).
 ///
 /// # Errors
 /// The message of Kafka's `InvalidConfigurationException`.
@@ -42,7 +43,7 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Stri
     })
 }
 
-/// Whether entities of a type, which is `clients`, `users` or `ips`, have a quota or a credential with this name.
+/// Whether `name` is a valid quota or credential for `entity_type`, which is `clients`, `users` or `ips`.
 pub fn is_quota_of(entity_type: &str, name: &str) -> bool {
     match name {
         "connection_creation_rate" => entity_type == "ips",
@@ -54,7 +55,7 @@ pub fn is_quota_of(entity_type: &str, name: &str) -> bool {
     }
 }
 
-/// Returns the entries of one resource with their values as Kafka shows them.
+/// Validates the config entries of one resource, and returns them with their values normalised as Kafka shows them.
 ///
 /// # Errors
 /// `INVALID_CONFIG` for a topic or a group. `INVALID_REQUEST` for a broker, a quota, or an unknown type of resource.
@@ -81,7 +82,7 @@ fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
             .find(|definition| definition.name == name)
             .and_then(|definition| definition.check(name, value).ok())
             .ok_or(ErrorCode::InvalidConfig)?,
-        // A broker stores a name that it does not know, because a plugin may read it.
+        // A broker accepts an unknown config name, because a plugin may read it.
         "brokers" => match ConfigDefinition::of_brokers().find(|definition| definition.synonym() == name) {
             Some(definition) => definition.check(name, value).map_err(|_| ErrorCode::InvalidRequest)?,
             None => as_it_is(),
@@ -95,7 +96,7 @@ fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
     })
 }
 
-/// A quota is above 0, and one of bytes is a whole number.
+/// Whether a quota is positive and, for a byte rate, a whole number. A SCRAM credential is always valid.
 fn is_valid_quota(entry: &ConfigEntry, value: &str) -> bool {
     if entry.name.ends_with("_byte_rate") {
         entry.bytes_per_s().is_some()

@@ -1,11 +1,12 @@
 //! The configs that Kafka 4.4.0 knows, with their types, defaults and bounds (`LogConfig`, `GroupConfig`).
 
-/// One line of a table: `name TYPE default valid synonym`. A `_` is an empty field, and `MAX` is `Long.MAX_VALUE`.
-/// `valid` is a range such as `0..` or a list. `synonym` is the broker's config behind this one: `+` stands for the
-/// config's own name, and a `?` at the end means that it has no default.
+/// The definition of a Kafka config, parsed from a table line `name TYPE default valid synonym`. A `_` is an empty
+/// field, and `MAX` is `Long.MAX_VALUE`. `valid` is a range such as `0..`, or a list. `synonym` is the broker config
+/// that provides the default: `+` stands for the config's own name, and a trailing `?` means that the broker config has
+/// no default.
 #[derive(Debug, Clone, Copy)]
 pub struct ConfigDefinition {
-    /// Kafka's name.
+    /// The name of the config in Kafka.
     pub name: &'static str,
     /// The config's `ConfigDef.Type`, such as `LONG`.
     pub kind: &'static str,
@@ -15,7 +16,7 @@ pub struct ConfigDefinition {
     synonym: &'static str,
 }
 
-/// In the order of the `HashMap` in which a broker returns them.
+/// The table of topic configs, in the iteration order of the `HashMap` in which a broker returns them.
 const OF_TOPICS: &str = "compression.type STRING producer uncompressed,zstd,lz4,snappy,gzip,producer +
 errors.deadletterqueue.group.enable BOOLEAN false
 remote.copy.lag.bytes LONG -1 -1.. log.+
@@ -54,7 +55,7 @@ message.timestamp.before.max.ms LONG MAX 0.. log.+
 segment.ms LONG 604800000 1.. log.roll.ms?
 segment.index.bytes INT 10485760 4.. log.index.size.max.bytes";
 
-/// The bounds are the brokers' defaults for them.
+/// The table of group configs. The ranges are the limits that brokers enforce by default.
 const OF_GROUPS: &str = "consumer.assignment.interval.ms INT 1000 0..15000 group.+
 consumer.heartbeat.interval.ms INT 5000 5000..15000 group.+
 consumer.session.timeout.ms INT 45000 45000..60000 group.+
@@ -77,7 +78,7 @@ streams.num.standby.replicas INT 0 0..2 group.+
 streams.rack.aware.assignment.tags LIST _ _ group.+
 streams.session.timeout.ms INT 45000 45000..60000 group.+";
 
-/// The dynamic configs of brokers that no topic has (`DynamicBrokerConfig`).
+/// The table of dynamic broker configs that have no topic-level equivalent (`DynamicBrokerConfig`).
 const OF_BROKERS: &str = "background.threads INT 10 1.. +
 follower.replication.throttled.rate LONG _ 0.. +?
 leader.replication.throttled.rate LONG _ 0.. +?
@@ -133,19 +134,21 @@ impl ConfigDefinition {
         Self::all(OF_GROUPS)
     }
 
-    /// The configs of brokers that can be changed. Their name is their [synonym](Self::synonym).
+    /// Returns the definitions of the dynamic broker configs. The name of each on a broker is its
+    /// [synonym](Self::synonym).
     pub fn of_brokers() -> impl Iterator<Item = Self> {
         Self::all(OF_BROKERS)
             .chain(Self::of_topics())
             .filter(|definition| !definition.synonym.is_empty())
     }
 
-    /// The config of topics for which this config of brokers is the default (`ServerTopicConfigSynonyms`).
+    /// Returns the topic config whose default comes from the broker config `name`, if there is one
+    /// (`ServerTopicConfigSynonyms`).
     pub fn from_synonym(name: &str) -> Option<Self> {
         Self::of_topics().find(|definition| !name.is_empty() && definition.synonym() == name)
     }
 
-    /// The lines of a table.
+    /// Parses a table with one config definition per line.
     pub fn all(table: &'static str) -> impl Iterator<Item = Self> {
         table.lines().map(|line| {
             let mut fields = line.split(' ').map(|field| match field {
@@ -164,25 +167,26 @@ impl ConfigDefinition {
         })
     }
 
-    /// The name of the broker's config; empty if there is none.
+    /// Returns the name of the corresponding broker config; empty if there is none.
     pub fn synonym(&self) -> String {
         self.synonym.replace('+', self.name).replace('?', "")
     }
 
-    /// Whether the broker's config has a default.
+    /// Whether there is a corresponding broker config, and it has a default.
     pub(crate) fn has_broker_default(&self) -> bool {
         !self.synonym.is_empty() && !self.synonym.ends_with('?')
     }
 
-    /// The least and the highest value, if it has a range. An open end is empty.
+    /// Returns the minimum and the maximum value, or `None` if the config has no range. An open end is an empty string.
     pub fn bounds(&self) -> Option<(&'static str, &'static str)> {
         self.valid.split_once("..")
     }
 
-    /// `ConfigDef.parseType`, and the validator. Returns the value as Kafka shows it.
+    /// Parses and validates `value`, like `ConfigDef.parseType` and the config's validator. Returns the value
+    /// normalised as Kafka shows it.
     ///
     /// # Errors
-    /// The message of Kafka's `ConfigException`, in which the config has this `name`.
+    /// The message of Kafka's `ConfigException`, which calls the config `name`.
     pub fn check(&self, name: &str, value: &str) -> Result<String, String> {
         let wrong = |shown: &str, why: &str| Err(format!("Invalid value {shown} for configuration {name}: {why}"));
         let (least, most) = self.bounds().unwrap_or_default();
@@ -240,7 +244,8 @@ impl ConfigDefinition {
     }
 }
 
-/// `0.015` for `1.5E-2`. `None` without an exponent, or with a large one.
+/// Rewrites a number in scientific notation as a plain decimal: `1.5E-2` becomes `0.015`. Returns `None` if the number
+/// is negative or invalid, or if its exponent is missing or too large.
 fn without_exponent(text: &str) -> Option<String> {
     let (digits, exponent) = text.split_once(['e', 'E'])?;
     let exponent: i8 = exponent.parse().ok()?;
@@ -252,7 +257,7 @@ fn without_exponent(text: &str) -> Option<String> {
     Some(plain)
 }
 
-/// A decimal number, rounded away from zero.
+/// Parses a decimal number, and rounds it away from zero. Returns `None` if `text` is not a plain decimal.
 pub fn rounded_outward(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let size: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
@@ -262,7 +267,7 @@ pub fn rounded_outward(text: &str) -> Option<i64> {
     is_number.then_some(if text.starts_with('-') { -size } else { size })
 }
 
-/// A decimal number as Java prints a `double`: `0.5`, `1048576.0`, and from ten million on `1.0E7`.
+/// Formats a decimal number as Java prints a `double`: `0.5`, `1048576.0`, and from ten million on `1.0E7`.
 pub fn as_double(text: &str) -> String {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let whole = whole.trim_start_matches('0');

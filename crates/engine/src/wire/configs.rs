@@ -1,10 +1,10 @@
-//! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
+//! Dynamic configs, as the strings that `kafka-configs` sets and shows (KIP-226, KIP-339).
 
 use super::{AdminRequest, ConfigDefinition, Login, QuotaEntity, QuotaType, TopicState};
 use crate::log::LogConfig;
 use std::sync::Arc;
 
-/// The resource of the defaults for all brokers.
+/// The resource name of the cluster-wide broker defaults.
 pub(crate) const ALL_BROKERS: &str = "brokers/";
 
 /// One config of one resource.
@@ -19,7 +19,7 @@ pub struct ConfigEntry {
 }
 
 impl ConfigEntry {
-    /// Sets the password of a user, or deletes it (`UserScramCredentialRecord`).
+    /// Creates the entry that sets a user's password, or deletes it for `None` (`UserScramCredentialRecord`).
     pub fn password(user: &str, password: Option<&str>) -> Self {
         Self {
             resource: resource_of_user(user).into(),
@@ -28,20 +28,21 @@ impl ConfigEntry {
         }
     }
 
-    /// The type and the entity, if this is a quota of bytes.
+    /// Returns the quota type and the quota entity, if this entry is a byte-rate quota.
     pub(crate) fn client_quota(&self) -> Option<(QuotaType, QuotaEntity)> {
         let quota = QuotaType::ALL.into_iter().find(|quota| *quota.name() == *self.name)?;
         Some((quota, QuotaEntity::from_resource(&self.resource)?))
     }
 
-    /// The request that makes the brokers follow it, if this is the default quota of all clients.
+    /// Returns the `AlterClientQuotas` request that applies this entry, if it is the default quota of all client ids.
     pub(crate) fn default_quota(&self) -> Option<AdminRequest> {
         let (quota, _) = self.client_quota().filter(|(_, entity)| entity.is_default_id())?;
         let bytes_per_s = self.bytes_per_s().unwrap_or(0);
         Some(AdminRequest::AlterClientQuotas { quota, bytes_per_s })
     }
 
-    /// The value as a quota: a whole number above 0, which Kafka's tools also write as `1024.0` or `1.5E7`.
+    /// Parses the value as a byte-rate quota, which Kafka's tools also write as `1024.0` or `1.5E7`. Returns `None`
+    /// unless it is a positive whole number.
     pub fn bytes_per_s(&self) -> Option<u64> {
         let text = self.value.as_deref()?;
         let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
@@ -67,27 +68,26 @@ fn resource_of_user(user: &str) -> String {
 pub struct Configs(Vec<ConfigEntry>);
 
 impl Configs {
-    /// The most entries. A controller refuses further ones.
+    /// The maximum number of entries. The controller refuses any more.
     pub const MAX: usize = 2_000;
 
-    /// All entries.
     pub fn all(&self) -> &[ConfigEntry] {
         &self.0
     }
 
-    /// Whether there are at most [`Configs::MAX`] with those that these entries set.
+    /// Whether adding the `entries` that set a value keeps the total within [`Configs::MAX`].
     pub(crate) fn has_capacity_for(&self, entries: &[ConfigEntry]) -> bool {
         let added = entries.iter().filter(|entry| entry.value.is_some()).count();
         added == 0 || self.0.len() + added <= Self::MAX
     }
 
-    /// The names and values of a resource, by name.
+    /// Returns the names and values of a resource's configs, sorted by name.
     pub fn of<'c>(&'c self, resource: &str) -> impl Iterator<Item = (&'c str, &'c str)> {
         let own = self.0.iter().filter(move |entry| *entry.resource == *resource);
         own.filter_map(|entry| Some((&*entry.name, entry.value.as_deref()?)))
     }
 
-    /// One value.
+    /// Returns the value of the config `name` of `resource`, or `None` if it is not set.
     pub fn get(&self, resource: &str, name: &str) -> Option<&str> {
         self.0[self.place(resource, name).ok()?].value.as_deref()
     }
@@ -97,29 +97,29 @@ impl Configs {
         self.password_for(user, Login::MECHANISM)
     }
 
-    /// The password of a user for a SCRAM mechanism. The mechanism's config is the password, or
-    /// `iterations=8192,password=…`.
+    /// Returns a user's password for a SCRAM mechanism, or `None` if there is none. The stored config is either the
+    /// password or `iterations=8192,password=…`.
     pub fn password_for(&self, user: &str, mechanism: &str) -> Option<&str> {
         self.get(&resource_of_user(user), mechanism)?
             .rsplit(",password=")
             .next()
     }
 
-    /// The cluster's `min.insync.replicas`, if it was changed.
+    /// The cluster-wide `min.insync.replicas`, if it is set as a dynamic config.
     pub fn min_insync_replicas(&self) -> Option<u8> {
         let value: u64 = self.get(ALL_BROKERS, "min.insync.replicas")?.parse().ok()?;
         Some(u8::try_from(value).unwrap_or(u8::MAX))
     }
 
-    /// The settings of a topic's logs on the broker with this `node.id`; without one, on a broker that has no configs
-    /// of its own. The topic's own value comes first, then the broker's, then the cluster's (KIP-226,
+    /// Returns the effective log settings of a topic on the broker `node_id`, or for `None` on a broker without
+    /// overrides. The topic's value takes precedence, then the broker's, then the cluster's (KIP-226,
     /// `DynamicLogConfig`).
     pub fn log_config(&self, topic: &TopicState, node_id: Option<u32>) -> Arc<LogConfig> {
         self.with_broker_defaults(topic.log.clone().unwrap_or_default(), &topic.name, node_id)
     }
 
-    /// Fills the log settings `own` of a topic with the broker's defaults. A value is the topic's own if it has a text
-    /// or is not the default.
+    /// Applies the dynamic broker defaults to a topic's log settings `own`. A setting keeps the topic's value if the
+    /// topic has a dynamic config for it, or if the value differs from Kafka's default.
     pub(crate) fn with_broker_defaults(
         &self,
         own: Arc<LogConfig>,

@@ -15,8 +15,8 @@ pub(crate) const STATIC_LEAVE_EPOCH: i32 = -2;
 /// A member's heartbeat (`ConsumerGroupHeartbeatRequest.json`). Optional fields are set only if they have changed, when
 /// the member joins, and after an error.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ConsumerGroupHeartbeatRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender's member id, which the client generates.
     pub member: MemberId,
@@ -28,11 +28,11 @@ pub struct ConsumerGroupHeartbeatRequest {
     pub rebalance_timeout_us: Option<Micros>,
     /// The subscribed topics.
     pub subscription: Option<Arc<[TopicId]>>,
-    /// `group.remote.assignor`. The group uses the one that most members ask for.
+    /// `group.remote.assignor`. The group uses the assignor that most members request.
     pub assignor: Option<ServerAssignor>,
     /// The partitions that the member owns now.
     pub owned: Option<Arc<[PartitionId]>>,
-    /// Whether it stands for a StreamsGroupHeartbeat, which `group.protocol=streams` sends (KIP-1071).
+    /// Whether the request represents a StreamsGroupHeartbeat, which `group.protocol=streams` sends (KIP-1071).
     #[serde(skip)] // the gateway takes no such request from real clients
     pub is_streams: bool,
 }
@@ -42,7 +42,7 @@ pub struct ConsumerGroupHeartbeatRequest {
 pub struct ConsumerGroupHeartbeatResponse {
     /// After `FENCED_MEMBER_EPOCH` or `UNKNOWN_MEMBER_ID` the member must drop its partitions and join again.
     pub error: ErrorCode,
-    /// The receiver.
+    /// The member id of the receiver.
     pub member: MemberId,
     /// The member's new epoch.
     pub member_epoch: i32,

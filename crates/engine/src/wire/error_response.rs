@@ -8,17 +8,18 @@ use super::{
 };
 use crate::base::{Assignment, ErrorCode, MemberId, PartitionId};
 
-/// A partition that was taken out of a request.
+/// A partition that was removed from a request, with the error to report for it.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct RefusedPartition {
-    /// The partition's place in the request.
+    /// The index of the partition in the original request.
     pub(crate) place: usize,
     pub(crate) partition: PartitionId,
     pub(crate) error: ErrorCode,
 }
 
 impl ResponseBody {
-    /// A response with nothing but an error. Where each partition has an error of its own, the list is empty.
+    /// Creates a response to `api` that contains only `error`. For an API with per-partition errors, the response has
+    /// an empty list of partitions instead.
     pub(crate) fn with_error(api: Api, error: ErrorCode) -> Self {
         let coordinator = FindCoordinatorResponse {
             error,
@@ -74,7 +75,8 @@ impl ResponseBody {
         }
     }
 
-    /// Adds the error of one partition at its place. A response with one error for all gets it, unless it has another.
+    /// Inserts the error of a refused partition at its index in the request. If the response has a single error code
+    /// for all partitions, sets that instead, unless it already has an error.
     pub(crate) fn add_error(&mut self, refused: RefusedPartition) {
         fn insert<T>(list: &mut Vec<T>, place: usize, item: T) {
             list.insert(place.min(list.len()), item);
@@ -93,7 +95,7 @@ impl ResponseBody {
                 };
                 insert(&mut response.partitions, place, refused);
             }
-            // An answer to a throttled client has no partitions.
+            // A fetch response to a throttled client has no partitions.
             Self::Fetch(response) if response.throttle_ms == 0 => {
                 let refused = FetchedPartition::without_records(partition, error);
                 insert(&mut response.partitions, place, refused);
@@ -123,7 +125,7 @@ impl ResponseBody {
         }
     }
 
-    /// A JoinGroup response with an error, and with the id that the member has or gets.
+    /// Creates a JoinGroup response with an error, and with the member's existing or newly assigned id.
     pub(crate) fn join_error(error: ErrorCode, member: MemberId) -> Self {
         Self::JoinGroup(JoinGroupResponse {
             error,

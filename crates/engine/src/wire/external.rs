@@ -12,48 +12,50 @@ use crate::log::ExternalBatch;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A connection of a real client to a broker. No number is used twice in a run.
+/// The id of a real client's connection to a broker. Ids are never reused within a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SocketId(pub u32);
 
-/// What a real client does.
+/// An input to the simulation from a real client, such as a new connection or a request.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub enum ExternalInput {
     /// The client is about to send its first request on a connection.
     Open {
-        /// The connection.
         socket: SocketId,
         /// The broker at the other end.
         broker: BrokerId,
-        /// Connections with the same `client.id` count as one client.
+        /// The `client.id`. Connections with the same one count as one client.
         client_id: Arc<str>,
     },
     /// The client sends a request. Responses come in the order of the requests. A write with `acks=0` gets none.
     Request(SocketId, ExternalRequest),
-    /// The connection is gone, whichever side has closed it.
+    /// The connection was closed, by either side.
     Close(SocketId),
-    /// The client has authenticated as this user, or has failed to. The gateway has checked its password.
+    /// The client has authenticated as this user, or failed to for `None`. The gateway has already checked the
+    /// password.
     #[serde(rename = "SignIn")]
     Authenticated(SocketId, Option<Arc<str>>),
-    /// The client sends these requests, which are one on the wire, and a test has ordered an error for that one.
+    /// The client sends a request for which a test has injected an error. The list has the internal requests that this
+    /// one wire request translates to.
     Failing(SocketId, Vec<ExternalRequest>, InjectedError),
 }
 
-/// What reaches a real client.
+/// An output of the simulation to a real client.
 #[derive(Debug, Clone)]
 pub enum ExternalOutput {
-    /// The response to its oldest open request on that connection.
+    /// The response to the oldest request in flight on this connection.
     Response(SocketId, ResponseBody),
-    /// The broker has closed the connection, or has died. The caller must answer with [`ExternalInput::Close`].
+    /// The broker has closed the connection, or has died. The caller must follow up with [`ExternalInput::Close`].
     Closed(SocketId),
 }
 
 /// A [`ProduceRequest`] of a real client.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ExternalProduce {
-    /// When the broker responds.
+    /// The acknowledgement level, which determines when the broker responds.
     pub acks: Acks,
-    /// The longest wait for followers.
+    /// How long the leader waits for its followers at most.
     pub timeout_us: Micros,
     /// The producer, if the batches belong to a transaction.
     pub transaction: Option<Box<Transactional>>,
@@ -63,8 +65,8 @@ pub struct ExternalProduce {
 
 macro_rules! external_requests {
     ($($api:ident $(($field:ident: $type:ty))?,)*) => {
-        /// The requests that a real client may send: each is the [`RequestBody`] of that name. Those between brokers and
-        /// controllers are missing.
+        /// A request that a real client may send. Each variant matches the [`RequestBody`] variant of the same name.
+        /// Requests between brokers and controllers are excluded.
         #[derive(Debug, Clone, Serialize, Deserialize)]
         #[allow(missing_docs)]
         pub enum ExternalRequest {
@@ -73,7 +75,8 @@ macro_rules! external_requests {
         }
 
         impl ExternalRequest {
-            /// The request as a broker gets it. Only the world can make the batches of a write.
+            /// Converts the request to the form that a broker receives. `produce` converts a Produce request, because
+            /// only the `World` can build its batches.
             pub(crate) fn to_body(&self, produce: impl FnOnce(&ExternalProduce) -> ProduceRequest) -> RequestBody {
                 match self {
                     Self::Produce(request) => RequestBody::Produce(produce(request)),
@@ -120,7 +123,7 @@ external_requests! {
 }
 
 impl ExternalRequest {
-    /// The group that the request can create.
+    /// Returns the id of the group that the request may implicitly create, if any.
     pub(crate) fn new_group(&self) -> Option<&GroupId> {
         match self {
             Self::JoinGroup(request) => Some(&request.group),
@@ -131,7 +134,7 @@ impl ExternalRequest {
         }
     }
 
-    /// Whether the broker responds. It does to all but a write with `acks=0`.
+    /// Whether the broker responds to this request. Only a Produce request with `acks=0` gets no response.
     pub fn gets_response(&self) -> bool {
         !matches!(self, Self::Produce(produce) if produce.acks == Acks::None)
     }

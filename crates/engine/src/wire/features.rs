@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 table! {
-    /// The binary that a broker or a controller runs.
+    /// The Kafka version of the binary that a broker or a controller runs.
     #[derive(PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
     #[allow(missing_docs)]
     pub enum KafkaVersion {
@@ -19,14 +19,15 @@ table! {
 }
 
 table! {
-    /// What has a level. Kafka's controller checks an update in this order, which is that of a `HashMap`.
+    /// A versioned cluster feature, such as `metadata.version`. The variants are in the order in which Kafka's
+    /// controller checks an update, which is that of a `HashMap`.
     #[derive(PartialOrd, Ord, Hash, Serialize, Deserialize)]
     pub enum Feature {
         /// `group.protocol=consumer` (KIP-848).
         Group = "group.version",
-        /// A quorum whose voters can change (KIP-853). The simulated one stays static.
+        /// Dynamic quorums, whose voters can change (KIP-853). The simulated quorum stays static.
         Kraft = "kraft.version",
-        /// The records of the metadata log.
+        /// The format of the records in the metadata log.
         Metadata = "metadata.version",
         /// Share groups (KIP-932).
         Share = "share.version",
@@ -62,16 +63,17 @@ pub(crate) mod metadata_version {
     pub(crate) const IBP_4_4_IV2: u8 = 33;
 }
 
-/// A config of topics that 3.9 has. Later versions ignore it without a word.
+/// A topic config that Kafka 3.9 supports, and later versions silently ignore.
 pub(crate) const REMOVED_TIMESTAMP_LIMIT: &str = "message.timestamp.difference.max.ms";
 
-/// The name of a level of `metadata.version`, such as `4.0-IV3`.
+/// Returns the name of a level of `metadata.version`, such as `4.0-IV3`, or `None` for an unknown level.
 pub fn metadata_name(level: u8) -> Option<&'static str> {
     let place = level.checked_sub(OLDEST_METADATA)?;
     METADATA_VERSIONS.split(", ").nth(place.into())
 }
 
-/// The level of `metadata.version` with a name such as `4.0-IV1`, or the last level of a release such as `4.0`.
+/// Returns the level of `metadata.version` for a name such as `4.0-IV1`, or the last level of a release such as `4.0`.
+/// `None` for an unknown name.
 pub fn metadata_level(name: &str) -> Option<u8> {
     let newest = KafkaVersion::V4_4.metadata_level();
     (OLDEST_METADATA..=newest + 1)
@@ -85,7 +87,8 @@ impl Feature {
         Self::ALL.into_iter().find(|feature| feature.name() == name)
     }
 
-    /// The level that comes with a level of `metadata.version` (`kafka-features version-mapping`).
+    /// Returns this feature's default level at the `metadata.version` level `metadata`
+    /// (`kafka-features version-mapping`).
     pub const fn level_at(self, metadata: u8) -> u8 {
         match (self, metadata) {
             (Self::Metadata, _) => metadata,
@@ -99,14 +102,15 @@ impl Feature {
         }
     }
 
-    /// The level of `metadata.version` that a level needs (`kafka-features feature-dependencies`).
+    /// Returns the minimum level of `metadata.version` that `level` of this feature depends on, if any
+    /// (`kafka-features feature-dependencies`).
     pub fn needs(self, level: u8) -> Option<u8> {
         (self == Self::EligibleLeaders && level > 0).then_some(metadata_version::IBP_4_0_IV1)
     }
 }
 
 impl KafkaVersion {
-    /// The highest level of `metadata.version` that it knows.
+    /// The highest level of `metadata.version` that this Kafka version supports.
     pub const fn metadata_level(self) -> u8 {
         match self {
             Self::V3_9 => metadata_version::IBP_3_9_IV0,
@@ -115,18 +119,18 @@ impl KafkaVersion {
         }
     }
 
-    /// The levels that it knows. Only 0 for a feature that it does not have.
+    /// Returns the levels of `feature` that this Kafka version supports; `0..=0` if it lacks the feature.
     pub fn supported(self, feature: Feature) -> RangeInclusive<u8> {
         match (feature, self) {
             (Feature::Metadata, Self::V3_9) => 1..=self.metadata_level(),
             (Feature::Metadata, _) => OLDEST_METADATA..=self.metadata_level(),
-            // 4.0 has the feature, but does not switch it on.
+            // Kafka 4.0 supports the feature, but does not enable it by default.
             (Feature::EligibleLeaders, Self::V4_0) => 0..=1,
             _ => 0..=feature.level_at(self.metadata_level()),
         }
     }
 
-    /// Whether it can read the metadata log of a cluster with these levels.
+    /// Whether a node with this Kafka version can read the metadata log of a cluster with these feature levels.
     pub fn can_run(self, levels: FeatureLevels) -> bool {
         let knows = |feature: &Feature| self.supported(*feature).contains(&levels.of(*feature));
         self == Self::V4_4 || Feature::ALL.iter().all(knows)
@@ -137,7 +141,8 @@ impl KafkaVersion {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FeatureLevels {
     levels: [u8; Feature::ALL.len()],
-    /// A controller of 3.9 writes `kraft.version` into the metadata log, where only nodes of 3.9 look for it.
+    /// The `kraft.version` that a Kafka 3.9 controller has written to the metadata log. Only 3.9 nodes read it from
+    /// there.
     kraft_of_3_9: u8,
 }
 
@@ -169,7 +174,7 @@ impl FeatureLevels {
         self.of(feature) > 0
     }
 
-    /// The level as a node with that version describes it.
+    /// Returns the level of `feature` as a node with Kafka `version` reports it.
     pub fn seen_by(self, version: KafkaVersion, feature: Feature) -> u8 {
         match (version, feature) {
             (KafkaVersion::V3_9, Feature::Kraft) => self.kraft_of_3_9,
@@ -177,7 +182,7 @@ impl FeatureLevels {
         }
     }
 
-    /// Sets a level, as a controller with that version does.
+    /// Sets the level of `feature`, as a controller with Kafka `version` does.
     pub(crate) fn set(&mut self, version: KafkaVersion, feature: Feature, level: u8) {
         match (version, feature) {
             (KafkaVersion::V3_9, Feature::Kraft) => self.kraft_of_3_9 = level,
@@ -205,42 +210,42 @@ impl FeatureLevels {
 }
 
 table! {
-    /// Where an update may move the levels (`FeatureUpdate.UpgradeType`).
+    /// The direction in which an update may change feature levels (`FeatureUpdate.UpgradeType`).
     #[derive(Serialize, Deserialize)]
     pub enum UpgradeType {
-        /// Only up.
+        /// Levels may only be raised.
         Upgrade = "upgrade",
-        /// Only down, and only if no metadata is lost.
+        /// Levels may only be lowered, and only if no metadata is lost.
         Downgrade = "downgrade",
-        /// Only down. Kafka still refuses to lose metadata.
+        /// Levels may only be lowered. Kafka still refuses a downgrade that loses metadata.
         UnsafeDowngrade = "unsafe-downgrade",
     }
 }
 
-/// UpdateFeatures.
+/// An UpdateFeatures request: changes the finalized feature levels of the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FeatureUpdate {
-    /// Where it may move the levels.
+    /// Whether the update is an upgrade or a downgrade.
     pub kind: UpgradeType,
     /// The new levels.
     pub levels: Vec<(Feature, u8)>,
-    /// The version of each controller. In Kafka they register it with the active one (KIP-919).
+    /// The Kafka version of each controller. In Kafka, the controllers register it with the active one (KIP-919).
     pub controllers: Vec<KafkaVersion>,
 }
 
-/// Why a controller refuses a level.
+/// The reason why the controller refuses to change a feature level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FeatureRefusal {
-    /// The version of this controller or registered broker does not know it.
+    /// This controller or registered broker runs a Kafka version that does not support the level.
     Unsupported(crate::base::NodeId, KafkaVersion),
-    /// An upgrade names a lower level.
+    /// An upgrade requests a level below the current one.
     IsLower,
-    /// A downgrade names a higher level.
+    /// A downgrade requests a level above the current one.
     IsHigher,
     /// `kraft.version` cannot be lowered.
     IsFinal,
-    /// The level needs this level of `metadata.version`.
+    /// The requested level depends on this level of `metadata.version`.
     Needs(u8),
-    /// The way back from this level of `metadata.version` would lose metadata.
+    /// A downgrade from this level of `metadata.version` would lose metadata.
     LosesMetadata(u8),
 }

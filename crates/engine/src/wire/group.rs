@@ -18,8 +18,8 @@ pub struct FindCoordinatorResponse {
 
 /// JoinGroup: a member enters the next generation.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct JoinGroupRequest {
-    /// The group.
     pub group: GroupId,
     /// The member id. Empty at first; then the response is `MEMBER_ID_REQUIRED` with an id.
     pub member: MemberId,
@@ -33,7 +33,8 @@ pub struct JoinGroupRequest {
     pub protocols: Arc<[GroupProtocol]>,
     /// The `client.id`, which becomes part of the member id.
     pub client_id: Arc<str>,
-    /// The kind of group, such as [`CONSUMER_PROTOCOL_TYPE`](crate::base::CONSUMER_PROTOCOL_TYPE). All members must have the same.
+    /// The protocol type of the group, such as [`CONSUMER_PROTOCOL_TYPE`](crate::base::CONSUMER_PROTOCOL_TYPE). All
+    /// members must use the same.
     pub protocol_type: Arc<str>,
     /// Whether the client knows `MEMBER_ID_REQUIRED`, which came with version 4 of the request (KIP-394).
     pub requires_known_member_id: bool,
@@ -54,7 +55,6 @@ pub struct GroupProtocol {
 pub struct JoinGroupResponse {
     /// `MEMBER_ID_REQUIRED` or another error.
     pub error: ErrorCode,
-    /// The generation.
     pub generation: u32,
     /// The receiver's member id.
     pub member: MemberId,
@@ -84,14 +84,14 @@ pub struct JoinedMember {
 pub struct MemberAssignment {
     /// The member id.
     pub member: MemberId,
-    /// The member's part.
+    /// The partitions assigned to the member.
     pub assignment: Assignment,
 }
 
 /// SyncGroup: the leader sends the assignment, and every member requests its own part.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct SyncGroupRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender's member id.
     pub member: MemberId,
@@ -108,14 +108,14 @@ pub struct SyncGroupRequest {
 pub struct SyncGroupResponse {
     /// The error, if there is no assignment.
     pub error: ErrorCode,
-    /// The receiver's part.
+    /// The partitions assigned to the receiving member.
     pub assignment: Assignment,
 }
 
 /// Heartbeat: extends the session. Its response tells the member about a rebalance.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct HeartbeatRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender's member id.
     pub member: MemberId,
@@ -127,8 +127,8 @@ pub struct HeartbeatRequest {
 
 /// LeaveGroup: leaves without waiting for the session timeout.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct LeaveGroupRequest {
-    /// The group.
     pub group: GroupId,
     /// The leaving member. Empty if an administrator removes a static member by its instance id.
     pub member: MemberId,
@@ -138,8 +138,8 @@ pub struct LeaveGroupRequest {
 
 /// OffsetCommit: stores offsets, each the *next* one to read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct OffsetCommitRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender's member id. Empty outside the group: for an administrator, or a consumer with manual assignment.
     pub member: MemberId,
@@ -154,7 +154,7 @@ pub struct OffsetCommitRequest {
 /// The response to an [`OffsetCommitRequest`].
 #[derive(Debug, Clone, Copy)]
 pub struct OffsetCommitResponse {
-    /// The result.
+    /// The error code of the commit, for all its partitions.
     pub error: ErrorCode,
 }
 
@@ -165,7 +165,7 @@ pub struct OffsetFetchResponse {
     pub error: ErrorCode,
     /// The next offset to read, for each partition with a committed one.
     pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
-    /// The partitions with offsets in an open transaction. The client must ask again (`UNSTABLE_OFFSET_COMMIT`).
+    /// The partitions with pending offsets in an open transaction. The client must retry (`UNSTABLE_OFFSET_COMMIT`).
     pub unstable: Vec<PartitionId>,
     /// Partitions with an offset whose topic the user may not describe. Their offsets are left out.
     pub unauthorized: Vec<PartitionId>,

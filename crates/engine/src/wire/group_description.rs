@@ -3,27 +3,27 @@
 use crate::base::{Assignment, GroupId, InstanceId, MemberId, NodeId, PartitionId, Subscription};
 use std::sync::Arc;
 
-/// A group of any type, at its coordinator.
+/// The description of a group of any type, as its coordinator reports it.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct GroupDescription {
     /// The `group.id`.
     pub group: GroupId,
     /// The group's state, with Kafka's name.
     pub state: &'static str,
-    /// Such as `consumer`, `connect` or `share`. Empty for a group that has only had offsets.
+    /// The protocol type, such as `consumer`, `connect` or `share`. Empty for a group that has only committed offsets.
     pub protocol_type: Arc<str>,
-    /// The name of its assignor.
+    /// The name of the group's assignor.
     pub assignor: Option<Arc<str>>,
     /// The generation, or the group epoch.
     pub generation: u32,
     /// The epoch of the target assignment. A classic group has none.
     pub assignment_epoch: Option<i32>,
-    /// The members.
     pub members: Vec<MemberDescription>,
 }
 
 impl GroupDescription {
-    /// `classic`, `consumer` or `share` (`GroupType`).
+    /// Returns the type of the group: `classic`, `consumer` or `share` (`GroupType`).
     pub fn group_type(&self) -> &str {
         self.assignment_epoch.map_or("classic", |_| &self.protocol_type)
     }

@@ -1,31 +1,32 @@
-//! An error that a test has ordered for a request of a real client.
+//! Errors that a test injects into the requests of real clients.
 
 use super::{ExternalRequest, MetadataImage, RequestBody, ResourceType};
 use crate::base::{ErrorCode, PartitionId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// What a request gets in the place of its answer.
+/// An error that a test injects: a matching request of a real client gets it instead of the normal response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InjectedError {
-    /// Kafka's name of the request, such as `Produce`.
+    /// Kafka's name of the API to fail, such as `Produce`.
     pub request: Arc<str>,
-    /// Kafka's number of the error.
+    /// Kafka's numeric error code.
     pub code: i16,
-    /// Only what is about this topic fails. Without one, all fails.
+    /// The topic to which the error is limited. With `None`, the whole request fails.
     pub topic: Option<Arc<str>>,
-    /// Only this partition of the topic fails.
+    /// The partition of `topic` to which the error is limited. With `None`, all partitions fail.
     pub partition: Option<u16>,
 }
 
 impl InjectedError {
-    /// Its error; `UNKNOWN_SERVER_ERROR` for a number that Kafka does not have.
+    /// Returns the error for `code`, or `UNKNOWN_SERVER_ERROR` if Kafka has no such code.
     pub fn error(&self) -> ErrorCode {
         let known = ErrorCode::ALL.iter().find(|error| **error as i16 == self.code);
         known.copied().unwrap_or(ErrorCode::UnknownServerError)
     }
 
-    /// Whether it is for this request, or for a part of it. A write with `acks=0` has no answer to carry an error.
+    /// Whether the error applies to `request`, or to a part of it. Never for a write with `acks=0`, which has no
+    /// response to carry an error.
     pub fn is_for(&self, request: &ExternalRequest, image: &MetadataImage) -> bool {
         let Some(topic) = self.topic.as_deref() else {
             return request.gets_response() && !matches!(request, ExternalRequest::ApiVersions);

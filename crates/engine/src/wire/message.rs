@@ -53,7 +53,7 @@ macro_rules! apis {
         }
 
         impl Api {
-            /// Kafka's name. A fetch of the metadata log also names its topic.
+            /// Returns Kafka's name of the API. For a fetch of the metadata log, the name includes the topic.
             pub fn name(self) -> &'static str {
                 match self {
                     Api::FetchMetadataLog => return "Fetch __cluster_metadata",
@@ -74,7 +74,7 @@ macro_rules! apis {
         }
 
         impl ResponseBody {
-            /// The kind of the answered request.
+            /// The API of the request that this response belongs to.
             pub fn api(&self) -> Api {
                 match self { $(ResponseBody::$api(_) => Api::$api,)* }
             }
@@ -86,13 +86,13 @@ apis! {
     Produce(ProduceRequest) => ProduceResponse;
     Fetch(FetchRequest) => FetchResponse;
     ListOffsets(ListOffsetsRequest) => ListOffsetsResponse;
-    /// Requests all topics.
+    /// Requests the metadata of all topics.
     Metadata => Arc<MetadataImage>;
     OffsetCommit(OffsetCommitRequest) => OffsetCommitResponse;
     /// Requests the committed offsets of all partitions.
     OffsetFetch(GroupId) => OffsetFetchResponse;
     FindCoordinator(GroupId) => FindCoordinatorResponse;
-    /// Boxed, because a message takes as much space as its largest kind.
+    /// Joins a classic group. Boxed, because an enum is as large as its largest variant.
     JoinGroup(Box<JoinGroupRequest>) => JoinGroupResponse;
     Heartbeat(HeartbeatRequest) => ErrorCode;
     LeaveGroup(LeaveGroupRequest) => ErrorCode;
@@ -109,7 +109,7 @@ apis! {
     Vote(VoteRequest) => VoteResponse;
     BeginQuorumEpoch(QuorumEpochRequest) => QuorumEpochResponse;
     EndQuorumEpoch(QuorumEpochRequest) => QuorumEpochResponse;
-    /// Boxed, like JoinGroup.
+    /// The heartbeat of the consumer group protocol. Boxed to keep the enum small.
     ConsumerGroupHeartbeat(Box<ConsumerGroupHeartbeatRequest>) => ConsumerGroupHeartbeatResponse;
     ShareFetch(ShareFetchRequest) => ShareFetchResponse;
     ShareGroupHeartbeat(ShareGroupHeartbeatRequest) => ShareGroupHeartbeatResponse;
@@ -121,11 +121,11 @@ apis! {
     InitTransactions(InitTransactionsRequest) => TransactionResponse;
     AddPartitionsToTxn(AddPartitionsRequest) => ErrorCode;
     AddOffsetsToTxn(AddOffsetsRequest) => ErrorCode;
-    /// Boxed, like JoinGroup.
+    /// Commits offsets in a transaction. Boxed to keep the enum small.
     TxnOffsetCommit(Box<TransactionalCommitRequest>) => ErrorCode;
     EndTxn(EndTransactionRequest) => TransactionResponse;
     WriteTxnMarkers(WriteMarkersRequest) => Vec<ProducedPartition>;
-    /// Stands for the handshakes of TLS and SASL. Only a failed one is sent, as the response to the first request.
+    /// Represents the TLS and SASL handshakes. Only a failure is sent, as the response to the client's first request.
     SaslAuthenticate => AuthenticationFailure;
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
@@ -147,38 +147,37 @@ apis! {
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
 pub(crate) const CONNECTION_SETUP_TIMEOUT_US: Micros = 10_000_000;
 
-/// A client's connection to a broker. A broker handles one request at a time on each.
-/// Consumers have a second one to their coordinator, so that heartbeats do not wait behind a
-/// parked fetch (`ConsumerNetworkClient`, `AbstractCoordinator`).
+/// Identifies one of a client's connections to a broker. A broker handles one request at a time on each. Consumers have
+/// a second connection to their coordinator, so that heartbeats do not wait behind a parked fetch
+/// (`ConsumerNetworkClient`, `AbstractCoordinator`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Channel {
-    /// Produce, fetch and metadata.
+    /// The connection for Produce, Fetch and Metadata requests.
     Data,
-    /// The group coordinator or the transaction coordinator.
+    /// The connection to the group coordinator or the transaction coordinator.
     Coordinator,
-    /// Markers from a transaction coordinator.
+    /// The connection on which a transaction coordinator sends markers.
     Markers,
-    /// A reader without a group, in a process that has another client, too.
+    /// The connection of a consumer without a group that shares its process with another client.
     Reader,
-    /// A connection of a real client. It is never opened again.
+    /// A connection of a real client. Once closed, it is never reopened.
     Socket(SocketId),
 }
 
-/// A message from one node to another. It is moved a dozen times on its way, so its large parts are boxed.
+/// A message from one node to another. Its large parts are boxed, because it is moved a dozen times before it is
+/// delivered.
 #[derive(Debug, Clone)]
 pub enum Message {
-    /// A request.
     Request(Box<Request>),
-    /// A response.
     Response(Box<Response>),
     /// The sender has closed the connection. Arrives after everything sent on it before, as in TCP.
     Disconnect(Channel),
-    /// A message that is not of Kafka's protocol.
+    /// A message of the work queue, which is not part of Kafka's protocol.
     Work(WorkMessage),
 }
 
 impl Message {
-    /// The connection that carries it, if that belongs to a real client.
+    /// Returns the socket that carries the message, or `None` if it is not on a real client's connection.
     pub fn socket(&self) -> Option<SocketId> {
         let channel = match self {
             Message::Request(request) => request.channel,
@@ -205,29 +204,28 @@ impl From<Response> for Message {
     }
 }
 
-/// A request.
+/// A Kafka request, with its header fields and its connection.
 #[derive(Debug, Clone)]
 pub struct Request {
     /// Correlation id, chosen by the sender and repeated in the response.
     pub correlation: u32,
-    /// The connection that carries it.
+    /// The connection that carries the request.
     pub channel: Channel,
-    /// What its client shows to a secured listener. The cluster's own nodes and its operator have none.
+    /// The credentials that the client presents to a secured listener. `None` for the cluster's own nodes and its
+    /// operator.
     pub login: Option<Arc<Login>>,
     /// The sender's `client.id`, by which quotas apply. Brokers and some simulated clients have none.
     pub client_id: Option<Arc<str>>,
-    /// The content.
     pub body: RequestBody,
 }
 
-/// A response.
+/// A Kafka response, with its correlation id and its connection.
 #[derive(Debug, Clone)]
 pub struct Response {
     /// Correlation id of the request.
     pub correlation: u32,
-    /// The connection that carries it.
+    /// The connection that carries the response.
     pub channel: Channel,
-    /// The content.
     pub body: ResponseBody,
 }
 

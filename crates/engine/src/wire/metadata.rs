@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 /// A record of `__cluster_metadata`, named after its schema in Kafka.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub enum MetadataRecord {
     /// `RegisterBrokerRecord`: registers a broker, which starts fenced.
     RegisterBroker {
@@ -18,9 +19,9 @@ pub enum MetadataRecord {
         broker: BrokerId,
         /// `broker.rack`.
         rack: Option<Arc<str>>,
-        /// Number of the broker's process.
+        /// The incarnation of the broker's process.
         incarnation: u32,
-        /// Stands for the levels of features that it supports.
+        /// The broker's Kafka version, which determines the feature levels that it supports.
         version: KafkaVersion,
     },
     /// `BrokerRegistrationChangeRecord`: changes whether a broker is fenced or shutting down.
@@ -43,7 +44,6 @@ pub enum MetadataRecord {
     RemoveTopic(TopicId),
     /// `TopicRecord`.
     Topic {
-        /// The topic id.
         topic: TopicId,
         /// The topic's name.
         name: Arc<str>,
@@ -62,7 +62,6 @@ pub enum MetadataRecord {
     },
     /// `ConfigRecord` of a topic, with the settings that can change during a run.
     TopicConfig {
-        /// The topic.
         topic: TopicId,
         /// `unclean.leader.election.enable`; `None` uses the cluster's.
         unclean: Option<bool>,
@@ -71,7 +70,6 @@ pub enum MetadataRecord {
     },
     /// `ConfigRecord` of a topic, with all settings of its logs.
     LogConfig {
-        /// The topic.
         topic: TopicId,
         /// The new settings.
         config: Arc<LogConfig>,
@@ -83,16 +81,16 @@ pub enum MetadataRecord {
         /// The new settings.
         config: Arc<ShareConfig>,
     },
-    /// `ConfigRecord` with the text of any config. The records above have what the simulation makes of it.
+    /// A `ConfigRecord` of any config, as a string. `TopicConfig`, `LogConfig` and `ShareGroupConfig` carry the parsed
+    /// values that the simulation uses.
     Config(ConfigEntry),
     /// `AccessControlEntryRecord` or `RemoveAccessControlEntryRecord`.
     AccessControlEntry {
-        /// The ACL.
         acl: Arc<Acl>,
-        /// Whether it is added, or else removed.
+        /// Whether the ACL is added. If not, it is removed.
         is_added: bool,
     },
-    /// `ClientQuotaRecord` of every client-id.
+    /// A `ClientQuotaRecord` for the default quota of all client ids.
     ClientQuota {
         /// The kind of quota.
         quota: QuotaType,
@@ -101,7 +99,6 @@ pub enum MetadataRecord {
     },
     /// `PartitionRecord` or `PartitionChangeRecord`: the complete new state of a partition.
     Partition {
-        /// The partition.
         partition: PartitionId,
         /// The new state.
         state: PartitionState,
@@ -112,6 +109,7 @@ pub enum MetadataRecord {
 
 /// The registration of a broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct BrokerState {
     /// `broker.rack`.
     pub rack: Option<Arc<str>>,
@@ -119,11 +117,10 @@ pub struct BrokerState {
     pub fenced: bool,
     /// Whether a controlled shutdown is in progress.
     pub in_controlled_shutdown: bool,
-    /// The broker epoch.
     pub epoch: BrokerEpoch,
-    /// Number of the broker's process.
+    /// The incarnation of the broker's process.
     pub incarnation: u32,
-    /// The version of that process.
+    /// The Kafka version that the broker runs.
     pub version: KafkaVersion,
 }
 
@@ -137,7 +134,6 @@ impl BrokerState {
 /// A topic's metadata.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TopicState {
-    /// The topic's name.
     pub name: Arc<str>,
     /// Number of partitions.
     pub partitions: u16,
@@ -145,7 +141,7 @@ pub struct TopicState {
     pub unclean: Option<bool>,
     /// `min.insync.replicas`, if the topic overrides it.
     pub min_insync_replicas: Option<u8>,
-    /// The settings of its logs, unless they are all Kafka's defaults.
+    /// The topic's log settings; `None` if they are all Kafka's defaults.
     pub log: Option<Arc<LogConfig>>,
 }
 
@@ -165,6 +161,7 @@ pub fn effective_min_isr(min_insync_replicas: usize, replicas: usize) -> usize {
 
 /// The controller's state of a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct PartitionState {
     /// The replicas in assignment order; the first is the preferred leader.
     pub replicas: Arc<[BrokerId]>,
@@ -181,11 +178,10 @@ pub struct PartitionState {
     pub adding: Arc<[BrokerId]>,
     /// Replicas that a reassignment removes once the others are in sync.
     pub removing: Arc<[BrokerId]>,
-    /// The leader.
+    /// The current leader; `None` if the partition is offline.
     pub leader: Option<BrokerId>,
-    /// The leader epoch.
     pub leader_epoch: LeaderEpoch,
-    /// Counts changes of this state.
+    /// The partition epoch, which increases with each change of this state.
     pub partition_epoch: u32,
 }
 
@@ -211,13 +207,13 @@ impl PartitionState {
         !self.adding.is_empty() || !self.removing.is_empty()
     }
 
-    /// Whether it has a leader, and a replica that is not in sync. One that a reassignment adds does not count
-    /// (`Partition.isUnderReplicated`).
+    /// Whether the partition has a leader and an out-of-sync replica. Replicas that a reassignment is adding do not
+    /// count (`Partition.isUnderReplicated`).
     pub fn is_under_replicated(&self) -> bool {
         self.leader.is_some() && self.isr.len() < self.replicas.len().saturating_sub(self.adding.len())
     }
 
-    /// Whether it has a leader, and fewer replicas in sync than `minimum` (`Partition.isUnderMinIsr`).
+    /// Whether the partition has a leader, and its ISR is smaller than `minimum` (`Partition.isUnderMinIsr`).
     pub fn is_under_min_isr(&self, minimum: usize) -> bool {
         self.leader.is_some() && self.isr.len() < minimum
     }
@@ -225,24 +221,25 @@ impl PartitionState {
 
 /// The cluster metadata at one offset of the metadata log. Shared, so that a Metadata response is only a pointer.
 #[derive(Debug, Clone, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct MetadataImage {
     /// Offset of the next record to apply.
     pub offset: Offset,
     /// The registered brokers.
     pub brokers: ShortMap<BrokerId, BrokerState>,
-    /// All topics.
     pub topics: ShortMap<TopicId, TopicState>,
-    /// All partitions.
     pub partitions: ShortMap<PartitionId, PartitionState>,
     /// The next free producer id.
     pub next_producer_id: ProducerId,
-    /// The finalized levels, if they were changed during the run.
+    /// The finalized feature levels, if they were changed during the run.
     pub features: Option<FeatureLevels>,
     /// The id of the next topic. Ids of deleted topics are not used again.
     pub next_topic_id: u16,
-    /// Changed quotas for every client-id, in bytes per second; 0 for a removed quota.
+    /// The default quotas of all client ids that were changed during the run, in bytes per second; 0 for a removed
+    /// quota.
     pub client_quotas: ShortMap<QuotaType, u64>,
-    /// The quotas of users and of single client ids, in bytes per second. A type stays when its last quota is removed.
+    /// The quotas of users and of individual client ids, in bytes per second. The entry of a quota type remains after
+    /// its last quota is removed.
     pub(crate) entity_quotas: ShortMap<QuotaType, ShortMap<QuotaEntity, u64>>,
     /// Share groups with settings of their own.
     pub share_groups: ShortMap<GroupId, Arc<ShareConfig>>,
@@ -250,14 +247,15 @@ pub struct MetadataImage {
     pub configs: Configs,
     /// The ACLs, the oldest first.
     pub acls: Arc<[Acl]>,
-    /// Only in the response to a user: the topics with `TOPIC_AUTHORIZATION_FAILED`, and their ids if they exist. They
-    /// are missing in all else.
+    /// The topics with `TOPIC_AUTHORIZATION_FAILED`, and their ids if they exist. Set only in a Metadata response to a
+    /// user, whose other fields omit these topics.
     pub unauthorized: Vec<(Arc<str>, Option<TopicId>)>,
 }
 
 impl MetadataImage {
     /// Applies the record at `self.offset`.
     pub fn apply(&mut self, record: &MetadataRecord) {
+        // A broker's epoch is the offset of its registration record.
         let epoch = self.offset;
         self.offset += 1;
         match record {
@@ -377,7 +375,7 @@ impl MetadataImage {
         self.unauthorized.iter().any(|(name, _)| **name == *topic)
     }
 
-    /// The id of such a topic, if it exists.
+    /// Returns the id of a topic that the user may not see (`TOPIC_AUTHORIZATION_FAILED`), if the topic exists.
     pub(crate) fn hidden(&self, topic: &str) -> Option<TopicId> {
         self.unauthorized.iter().find(|(name, _)| **name == *topic)?.1
     }

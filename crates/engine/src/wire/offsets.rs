@@ -1,4 +1,4 @@
-//! ListOffsets and OffsetForLeaderEpoch: the requests for places in a log.
+//! ListOffsets and OffsetForLeaderEpoch: the requests that look up offsets in a log.
 
 use super::{IsolationLevel, OffsetSpec};
 use crate::base::{ErrorCode, LeaderEpoch, Offset, PartitionId};
@@ -8,14 +8,14 @@ use serde::{Deserialize, Serialize};
 /// ListOffsets: the start of a log, its end, or the offset of a time.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ListOffsetsRequest {
-    /// How far the client reads.
+    /// The client's `isolation.level`.
     pub isolation: IsolationLevel,
     /// The requested partitions.
     pub partitions: Vec<ListOffsetsPartition>,
 }
 
 impl ListOffsetsRequest {
-    /// A request for the same offset of each partition, without leader epochs.
+    /// Creates a request with the same `spec` for each partition, without leader epochs.
     pub fn new(spec: OffsetSpec, isolation: IsolationLevel, partitions: &[PartitionId]) -> Self {
         let wanted = |partition: &PartitionId| ListOffsetsPartition {
             partition: *partition,
@@ -29,10 +29,10 @@ impl ListOffsetsRequest {
 
 /// One partition of a [`ListOffsetsRequest`].
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ListOffsetsPartition {
-    /// The partition.
     pub partition: PartitionId,
-    /// The requested offset.
+    /// Which offset to look up, such as the earliest or the latest.
     pub spec: OffsetSpec,
     /// The sender's latest known leader epoch (KIP-320).
     pub current_leader_epoch: Option<LeaderEpoch>,
@@ -48,15 +48,14 @@ pub struct ListOffsetsResponse {
 /// One partition of a [`ListOffsetsResponse`].
 #[derive(Debug, Clone, Copy)]
 pub struct ListedOffset {
-    /// The partition.
     pub partition: PartitionId,
     /// The error, if there is one.
     pub error: ErrorCode,
     /// The requested offset, or [`UNKNOWN_OFFSET`](super::UNKNOWN_OFFSET). 0 with an error.
     pub offset: Offset,
-    /// The timestamp of the record there, if it was found by a timestamp.
+    /// The timestamp of the record at `offset`, if it was looked up by timestamp.
     pub timestamp: Option<Timestamp>,
-    /// The leader epoch of that offset.
+    /// The leader epoch at `offset`.
     pub leader_epoch: Option<LeaderEpoch>,
 }
 
@@ -76,8 +75,8 @@ impl ListedOffset {
 /// One partition of OffsetForLeaderEpoch. A consumer asks where the epoch of its position ends, to learn whether the
 /// log was truncated before that position (KIP-320).
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct EpochQuery {
-    /// The partition.
     pub partition: PartitionId,
     /// The sender's latest known leader epoch.
     pub current_leader_epoch: Option<LeaderEpoch>,
@@ -85,5 +84,5 @@ pub struct EpochQuery {
     pub leader_epoch: Option<LeaderEpoch>,
 }
 
-/// The answer to an [`EpochQuery`]. `None` if the leader knows no end of that epoch.
+/// The response to an [`EpochQuery`]. `Ok(None)` if the leader does not know where that epoch ends.
 pub(crate) type EpochAnswer = Result<Option<EpochEnd>, ErrorCode>;

@@ -19,7 +19,7 @@ pub enum Acks {
 }
 
 impl Acks {
-    /// The value of the setting.
+    /// Returns the value as the `acks` setting spells it: `0`, `1` or `all`.
     pub fn as_str(self) -> &'static str {
         match self {
             Acks::None => "0",
@@ -39,15 +39,15 @@ pub enum IsolationLevel {
     ReadCommitted,
 }
 
-/// The answer of ListOffsets when no record has such a timestamp. Kafka says -1.
+/// The offset that ListOffsets returns when no record matches the timestamp. Kafka uses -1.
 pub const UNKNOWN_OFFSET: Offset = Offset::MAX;
 
 /// A produce request with at most one batch per partition (`Sender.sendProduceRequest`).
 #[derive(Debug, Clone)]
 pub struct ProduceRequest {
-    /// When the broker responds.
+    /// The acknowledgement level, which determines when the broker responds.
     pub acks: Acks,
-    /// The longest wait for followers: the producer's `request.timeout.ms`.
+    /// How long the leader waits for its followers at most: the producer's `request.timeout.ms`.
     pub timeout_us: Micros,
     /// The producer, if the batches belong to a transaction.
     pub transaction: Option<Box<Transactional>>,
@@ -60,20 +60,20 @@ pub struct ProduceRequest {
 pub struct ProduceResponse {
     /// The results, in the order of the batches.
     pub partitions: Vec<ProducedPartition>,
-    /// The records because of which their batch was refused: partition, and place in the batch (KIP-467).
+    /// The records that caused their batch to be refused, each as its partition and its index in the batch (KIP-467).
     pub record_errors: Vec<(PartitionId, u32)>,
     /// `throttle_time_ms`: how long the client must not send requests, because it is over its quota.
     pub throttle_ms: u64,
 }
 
-/// The result for one partition.
+/// One partition of a produce response.
 #[derive(Debug, Clone, Copy)]
 pub struct ProducedPartition {
     /// The partition of the batch.
     pub partition: PartitionId,
     /// The error, if there is one.
     pub error: ErrorCode,
-    /// Offset of the first record, without an error.
+    /// The offset of the first appended record. Valid only if there is no error.
     pub base_offset: Offset,
 }
 
@@ -84,18 +84,18 @@ pub struct FetchRequest {
     pub replica: Option<FetchingReplica>,
     /// A consumer's `client.rack` (KIP-392).
     pub rack: Option<Arc<str>>,
-    /// How far a consumer reads.
+    /// A consumer's `isolation.level`.
     pub isolation: IsolationLevel,
     /// How long the leader may park the request while fewer than `min_bytes` are available.
     pub max_wait_us: Micros,
-    /// Enough bytes to respond at once.
+    /// The number of available bytes from which the broker responds at once.
     pub min_bytes: u32,
-    /// The most bytes in the response. The first batch may be larger.
+    /// The maximum size of the response. The first batch may exceed it.
     pub max_bytes: u32,
-    /// The requested partitions. A follower shares the list with its next request.
+    /// The requested partitions. An `Arc`, so that a follower can reuse the list in its next request.
     pub partitions: Arc<[FetchPartition]>,
-    /// Whether a follower's list is that of its last request, in which only the partitions of the last response have
-    /// changed (KIP-227). The leader then skips the partitions that are idle in the follower's fetch session.
+    /// Whether this is an incremental fetch of a follower (KIP-227): `partitions` is as in its last request, except for
+    /// those in the last response. The leader then skips the partitions that are idle in the fetch session.
     #[serde(skip)]
     pub is_incremental: bool,
 }
@@ -111,8 +111,8 @@ pub struct FetchingReplica {
 
 /// One partition of a [`FetchRequest`].
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct FetchPartition {
-    /// The partition.
     pub partition: PartitionId,
     /// The first requested offset. A follower has everything before it.
     pub fetch_offset: Offset,
@@ -122,10 +122,10 @@ pub struct FetchPartition {
     pub last_fetched_epoch: Option<LeaderEpoch>,
     /// A follower's log start offset; 0 for a consumer.
     pub log_start: Offset,
-    /// The most bytes for this partition.
+    /// The maximum number of bytes to return for this partition.
     pub max_bytes: u32,
-    /// Whether the sender knows that all before the fetch offset is committed, and knows of nothing after it. The
-    /// response leaves the partition out if that is still so, as in a fetch session (KIP-227).
+    /// Whether the sender believes that it is caught up: the high watermark is at the fetch offset, and it knows of no
+    /// later record. If that still holds, the response omits the partition, as in a fetch session (KIP-227).
     pub is_idle: bool,
 }
 
@@ -134,7 +134,8 @@ pub struct FetchPartition {
 pub struct FetchResponse {
     /// The requested partitions in their order, except the unchanged ones. Empty if the client is over its quota.
     pub partitions: Vec<FetchedPartition>,
-    /// Number of [idle](FetchPartition::is_idle) partitions that are left out. They still count for the size.
+    /// Number of [idle](FetchPartition::is_idle) partitions that are omitted. They still count towards the size on the
+    /// wire.
     pub unchanged: u32,
     /// `throttle_time_ms`: how long the client must not send requests, because it is over its quota.
     pub throttle_ms: u64,
@@ -142,14 +143,14 @@ pub struct FetchResponse {
 
 /// One partition of a [`FetchResponse`].
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct FetchedPartition {
-    /// The partition.
     pub partition: PartitionId,
     /// The error, if there is one.
     pub error: ErrorCode,
-    /// The leader's high watermark from *before* this fetch counted (`Partition.fetchRecords`).
+    /// The leader's high watermark *before* this fetch could advance it (`Partition.fetchRecords`).
     pub high_watermark: Offset,
-    /// The offset that the request has asked for. Kafka's clients remember it themselves.
+    /// The fetch offset of the request. Not in Kafka's response, whose clients remember it themselves.
     pub fetch_offset: Offset,
     /// The leader's last stable offset.
     pub last_stable: Offset,
@@ -157,20 +158,20 @@ pub struct FetchedPartition {
     pub aborted: Vec<AbortedTransaction>,
     /// The leader's log start offset.
     pub log_start: Offset,
-    /// The leader's log end offset. Kafka's followers and clients ask for it with ListOffsets.
+    /// The leader's log end offset. Not in Kafka's response: there, followers and clients request it with ListOffsets.
     pub log_end: Offset,
-    /// The last epoch end that both logs can share, if the follower's log diverges. Then there are
-    /// no records (KIP-595, `Partition.readRecords`). With `OFFSET_MOVED_TO_TIERED_STORAGE`: the offset at which the
-    /// follower begins, and the epoch before it. Kafka's followers ask for that with ListOffsets.
+    /// If the follower's log diverges, the last epoch that both logs can share, with its end offset. The response then
+    /// has no records (KIP-595, `Partition.readRecords`). With `OFFSET_MOVED_TO_TIERED_STORAGE`, the offset at which
+    /// the follower must start, and the epoch before it, which Kafka's followers request with ListOffsets.
     pub diverging: Option<EpochEnd>,
-    /// Who serves the partition.
+    /// Which replica serves the partition: the leader or a follower.
     pub served_by: ServedBy,
     /// Whole batches, starting with the one that contains the fetch offset.
     pub entries: Vec<LogEntry>,
 }
 
 impl FetchedPartition {
-    /// An answer with nothing but an error, or with none.
+    /// Creates a partition response without records, with only `error`, which may be `ErrorCode::None`.
     #[inline]
     pub(crate) fn without_records(partition: PartitionId, error: ErrorCode) -> Self {
         Self {
@@ -194,9 +195,10 @@ impl FetchedPartition {
 pub enum ServedBy {
     /// The leader, which has sent this response.
     Leader,
-    /// The follower that has sent this response. Its offsets are its own. Kafka's clients remember whom they asked.
+    /// A follower has sent this response, with the offsets of its own replica. Kafka's clients instead remember which
+    /// broker they fetched from.
     Follower,
-    /// `preferred_read_replica`: the leader sends no records, and names a follower to ask.
+    /// `preferred_read_replica`: the leader sends no records, and redirects the consumer to this follower.
     PreferredReplica(BrokerId),
 }
 
@@ -207,7 +209,7 @@ pub enum OffsetSpec {
     Earliest,
     /// The high watermark, or the last stable offset for `read_committed`.
     Latest,
-    /// The first record with at least this timestamp, or else the latest offset, as `--to-datetime` takes it.
+    /// The first record with at least this timestamp, or else the latest offset, as with `--to-datetime`.
     Timestamp(Micros),
     /// The first record with at least this timestamp (`offsetsForTimes`), or else [`UNKNOWN_OFFSET`].
     Since(Timestamp),

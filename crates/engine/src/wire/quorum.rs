@@ -27,7 +27,7 @@ pub struct VoteResponse {
     pub leader: Option<u8>,
     /// Whether the vote is granted.
     pub granted: bool,
-    /// Repeated from the request.
+    /// Whether the request was a pre-vote.
     pub pre_vote: bool,
 }
 
@@ -38,7 +38,7 @@ pub struct QuorumEpochRequest {
     pub epoch: QuorumEpoch,
     /// The leader.
     pub leader: u8,
-    /// In EndQuorumEpoch: the receiver's rank among the preferred successors, from 0.
+    /// In EndQuorumEpoch: the receiver's index in the list of preferred successors.
     pub place: u8,
 }
 
@@ -83,17 +83,16 @@ pub struct FetchMetadataResponse {
     pub diverging: Option<(QuorumEpoch, Offset)>,
     /// The first offset of `records`.
     pub from: Offset,
-    /// The records.
     pub records: Vec<MetadataEntry>,
 }
 
 /// A record in the metadata log.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct MetadataEntry {
     /// The epoch of the controller that wrote it.
     pub epoch: QuorumEpoch,
     /// The event that led to the record.
     pub cause: EventId,
-    /// The content.
     pub record: MetadataRecord,
 }

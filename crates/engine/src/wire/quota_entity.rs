@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-/// A user, a `client.id`, or both. An empty name is the default, which fits all.
+/// The entity that a quota applies to: a user, a `client.id`, or both. An empty name is the default, which matches all.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct QuotaEntity {
     pub(crate) user: Option<Arc<str>>,
@@ -10,7 +10,7 @@ pub(crate) struct QuotaEntity {
 }
 
 impl QuotaEntity {
-    /// Reads `users/alice`, `clients/shop` or `users/alice/clients/shop`.
+    /// Parses `users/alice`, `clients/shop` or `users/alice/clients/shop`. Returns `None` for other types of resource.
     pub(crate) fn from_resource(resource: &str) -> Option<Self> {
         let (user, client_id) = match resource.split_once('/')? {
             ("clients", id) => (None, Some(id)),
@@ -24,13 +24,14 @@ impl QuotaEntity {
         Some(Self { user, client_id })
     }
 
-    /// Whether it is the default of all ids, without a user.
+    /// Whether this is the default entity of all client ids, without a user.
     pub(crate) fn is_default_id(&self) -> bool {
         self.user.is_none() && self.client_id.as_deref() == Some("")
     }
 
-    /// How well it fits a client, if it does. The lowest rank counts, not the smallest quota: a name comes before the
-    /// default, and that before no part. The user decides first (`DefaultQuotaCallback.quotaMetricTags`).
+    /// Returns the precedence of this entity for a client, or `None` if it does not match. The lowest rank wins, not
+    /// the smallest quota: an exact name beats the default, which beats an absent part. The user is compared first
+    /// (`DefaultQuotaCallback.quotaMetricTags`).
     pub(crate) fn rank_for(&self, user: &str, client_id: &str) -> Option<(u8, u8)> {
         let rank = |part: Option<&str>, name: &str| match part {
             None => Some(2),

@@ -5,8 +5,8 @@ use super::{AdminRefusal, MetadataImage};
 use crate::base::ErrorCode;
 use std::fmt::Display;
 
-/// Checks whether a topic can grow to `count` partitions. `copies_by_hand` has the number of replicas in each list of
-/// a manual assignment for the new ones, and is `None` without one.
+/// Checks whether a topic can grow to `count` partitions. `copies_by_hand` has the number of replicas of each new
+/// partition in a manual assignment, and is `None` for automatic placement.
 ///
 /// # Errors
 /// Kafka's error and message.
@@ -47,7 +47,7 @@ pub fn check_new_partitions(
 }
 
 impl AdminRefusal {
-    /// The refusal for an error in placing that many replicas of each new partition.
+    /// Creates the refusal, with Kafka's message, for an `error` from placing `copies` replicas of each new partition.
     pub fn of_placement(error: ErrorCode, copies: i64, image: &MetadataImage) -> Self {
         match error {
             ErrorCode::InvalidReplicationFactor => {
@@ -64,13 +64,14 @@ impl AdminRefusal {
         }
     }
 
-    /// A manual assignment names a broker that the controller does not know, such as `broker 7`.
+    /// Creates the refusal for a manual assignment that names an unregistered broker. `broker` is a text such as
+    /// `broker 7`.
     pub fn of_unknown_broker(broker: &str) -> Self {
         let message = format!("The manual partition assignment includes {broker}, but no such broker is registered.");
         Self::new(ErrorCode::InvalidReplicaAssignment, message)
     }
 
-    /// A request wants to change configs that a broker only reads at its start (`DynamicBrokerConfig`).
+    /// Creates the refusal for a dynamic update of configs that a broker reads only at startup (`DynamicBrokerConfig`).
     pub fn of_static_configs(names: &str) -> Self {
         let message = format!("Cannot update these configs dynamically: [{names}]");
         Self::new(ErrorCode::InvalidRequest, message)
@@ -91,8 +92,8 @@ pub fn check_minimum_with_elr(broker: &str, is_removed: bool) -> Result<(), Admi
     Err(AdminRefusal::new(ErrorCode::InvalidConfig, message))
 }
 
-/// Checks a change of a broker's config from the value `now`. A pool of threads can at most be doubled or halved at
-/// once (`DynamicThreadPool.validateReconfiguration`).
+/// Checks a change of the broker config `name` from the value `now` to `wanted`. A thread pool can at most be doubled
+/// or halved in one change (`DynamicThreadPool.validateReconfiguration`).
 ///
 /// # Errors
 /// Kafka's error and message.
@@ -116,7 +117,7 @@ pub fn check_thread_count(name: &str, wanted: &str, now: &str) -> Result<(), Adm
     Err(AdminRefusal::new(ErrorCode::InvalidRequest, message))
 }
 
-/// The message of `StripedReplicaPlacer` for more replicas than brokers.
+/// Returns the error message of `StripedReplicaPlacer` for a replication factor above the number of brokers.
 pub fn too_few_brokers(copies: i64, brokers: usize) -> String {
     format!(
         "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered \
@@ -124,7 +125,8 @@ pub fn too_few_brokers(copies: i64, brokers: usize) -> String {
     )
 }
 
-/// The message for a record without a key. `partition` is a name such as `orders-0`.
+/// Returns Kafka's error message for a record without a key in a compacted topic. `partition` is a name such as
+/// `orders-0`.
 pub fn key_is_required(partition: impl Display) -> String {
     format!("Compacted topic cannot accept message without key in topic partition {partition}")
 }

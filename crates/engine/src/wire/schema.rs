@@ -3,7 +3,8 @@
 use partitura_format::table;
 
 table! {
-    /// The schema of an order. The first one has the fields `id` and `amount`. Each other one has one change.
+    /// A version of the example schema for orders. The first has the fields `id` and `amount`, and each other version
+    /// differs from it by one change.
     #[derive(Hash, Default)]
     pub enum Schema {
         /// `id` and `amount`.
@@ -21,7 +22,7 @@ table! {
 }
 
 table! {
-    /// What a registry demands of a new schema, compared with the latest one.
+    /// The compatibility level that a schema registry requires between a new schema and the latest one.
     #[derive(Default)]
     pub enum Compatibility {
         /// The new schema can read old records. Consumers must be updated first.
@@ -29,7 +30,7 @@ table! {
         Backward = "BACKWARD",
         /// The old schema can read new records. Producers can be updated first.
         Forward = "FORWARD",
-        /// Both.
+        /// The new schema must be both backward and forward compatible.
         Full = "FULL",
         /// Every schema is accepted.
         None = "NONE",
@@ -43,7 +44,7 @@ pub struct SchemaField {
     pub name: &'static str,
     /// The field's type in Avro: `long`.
     pub type_name: &'static str,
-    /// Whether a reader has a value for records without this field.
+    /// Whether the field has a default, which a reader uses for records without the field.
     pub has_default: bool,
 }
 
@@ -56,7 +57,8 @@ impl SchemaField {
         }
     }
 
-    /// Whether a reader gets a value for this field from a record of the writer, or else from its default.
+    /// Whether a reader can resolve this field in a record written with `writer`: that schema has the field with the
+    /// same type, or lacks it and the field has a default.
     pub fn is_resolved_by(self, writer: Schema) -> bool {
         let written = writer.field(self.name);
         written.map_or(self.has_default, |written| written.type_name == self.type_name)
@@ -88,24 +90,25 @@ impl Schema {
         self.fields().iter().copied().find(|field| field.name == name)
     }
 
-    /// Whether a reader with this schema can read a record of the writer. It ignores the fields that it does not know.
+    /// Whether a reader with this schema can read a record written with `writer`. A reader ignores unknown fields.
     pub fn reads(self, writer: Self) -> bool {
         self.fields().iter().all(|field| field.is_resolved_by(writer))
     }
 
-    /// The value of a record that names a schema. It stands for the id in the first five bytes of a real value.
+    /// Returns a record value that refers to the schema `id`. Models the id in the first five bytes of a real value.
     pub(crate) fn value_with(id: u8) -> String {
         format!("schema {id}")
     }
 
-    /// The id in such a value.
+    /// Extracts the schema id from a record value that `value_with` has built. Returns `None` for any other value.
     pub fn id_in(value: &str) -> Option<u8> {
         value.strip_prefix("schema ")?.parse().ok()
     }
 }
 
 impl Compatibility {
-    /// What the level demands of a new schema: pairs of a reader and of a writer whose records it must read.
+    /// Returns the requirements of this compatibility level, as pairs of a reader schema and a writer schema whose
+    /// records it must be able to read.
     pub fn demands(self, latest: Schema, new: Schema) -> impl Iterator<Item = (Schema, Schema)> {
         let backward = matches!(self, Self::Backward | Self::Full).then_some((new, latest));
         let forward = matches!(self, Self::Forward | Self::Full).then_some((latest, new));

@@ -6,13 +6,13 @@ use crate::wire::AcquireMode;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A member of a share group. Replaces the UUID that a share consumer generates.
+/// The identity of a member of a share group, used instead of the UUID that a share consumer generates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ShareMember {
-    /// The consumer. The world fills in that of a real client.
+    /// The consumer's node. For a real client, the `World` fills it in.
     #[serde(skip, default = "no_node")]
     pub node: NodeId,
-    /// Number of the consumer's process: a restarted consumer is a new member. For a real client, see
+    /// The incarnation of the consumer's process: a restarted consumer is a new member. For a real client, see
     /// [`ShareMember::real`].
     #[serde(rename = "life")]
     pub incarnation: u32,
@@ -23,7 +23,8 @@ fn no_node() -> NodeId {
 }
 
 impl ShareMember {
-    /// A real client's member. `hash` stands for its group and its member id, so that a locked record needs no text.
+    /// Creates the member for a real client. `hash` identifies its group and member id, so that a record lock need not
+    /// store strings.
     pub fn real(hash: u32) -> Self {
         Self {
             node: no_node(),
@@ -35,11 +36,11 @@ impl ShareMember {
 /// How a member acknowledges a record (`AcknowledgeType`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum AcknowledgeType {
-    /// The record is processed.
+    /// The record was processed successfully.
     Accept,
-    /// Another attempt may follow.
+    /// The record is released for another delivery attempt.
     Release,
-    /// No further attempt.
+    /// The record is rejected, and is not delivered again.
     Reject,
     /// Processing takes longer: extend the lock (KIP-1222).
     Renew,
@@ -52,7 +53,7 @@ pub struct AcknowledgementBatch {
     pub first: Offset,
     /// Offset of the last record.
     pub last: Offset,
-    /// The acknowledgement.
+    /// How the records are acknowledged.
     pub kind: AcknowledgeType,
 }
 
@@ -67,10 +68,10 @@ pub struct SharePartitionRequest {
     pub fetch: bool,
 }
 
-/// ShareFetch with acknowledgements. Without partitions to fetch it stands for ShareAcknowledge.
+/// A ShareFetch request, with acknowledgements. Without partitions to fetch, it represents a ShareAcknowledge request.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareFetchRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender.
     pub member: ShareMember,
@@ -78,7 +79,7 @@ pub struct ShareFetchRequest {
     pub is_final: bool,
     /// How long the broker may park the request while no records can be acquired.
     pub max_wait_us: Micros,
-    /// The most bytes.
+    /// The maximum number of bytes to return.
     pub max_bytes: u32,
     /// `max.poll.records`: no further batch is started beyond this number.
     pub max_records: u32,
@@ -123,12 +124,12 @@ pub struct ShareFetchResponse {
 
 /// ShareGroupHeartbeat: extends the session and returns the assignment.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareGroupHeartbeatRequest {
-    /// The group.
     pub group: GroupId,
     /// The sender.
     pub member: ShareMember,
-    /// The member id of a real client, for descriptions. A simulated one has an empty one.
+    /// The member id of a real client, for group descriptions. Empty for a simulated consumer.
     pub id: MemberId,
     /// The member epoch; 0 to join, −1 to leave.
     pub epoch: i32,
@@ -138,10 +139,10 @@ pub struct ShareGroupHeartbeatRequest {
 
 /// AlterShareGroupOffsets and DeleteShareGroupOffsets. Both need a group without members.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareOffsetsRequest {
-    /// The group.
     pub group: GroupId,
-    /// The new start offsets. A partition without one loses its state.
+    /// The new start offset of each partition. `None` deletes the partition's state.
     pub offsets: Vec<(PartitionId, Option<Offset>)>,
 }
 

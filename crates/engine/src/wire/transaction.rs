@@ -18,13 +18,13 @@ pub struct Transactional {
     pub producer_id: ProducerId,
     /// The producer epoch.
     pub epoch: ProducerEpoch,
-    /// Whether the client speaks `transaction.version` 2: each transaction has its own epoch, and brokers add its
-    /// partitions. Kafka tells this from the version of the request.
+    /// Whether the client uses `transaction.version` 2: each transaction has its own epoch, and brokers add its
+    /// partitions. Kafka infers this from the version of the request.
     pub bumps_epoch: bool,
 }
 
 impl Transactional {
-    /// The numbers of a batch that has no sequence numbers.
+    /// Returns the producer id and epoch for a batch that has no sequence numbers. The base sequence is 0.
     pub(crate) fn without_sequence(&self) -> BatchSequence {
         BatchSequence {
             producer_id: self.producer_id,
@@ -48,11 +48,8 @@ pub struct InitTransactionsRequest {
 /// The response to InitProducerId or EndTxn: the producer id and epoch for the next transaction.
 #[derive(Debug, Clone, Copy)]
 pub struct TransactionResponse {
-    /// The error, if there is one.
     pub error: ErrorCode,
-    /// The producer id.
     pub producer_id: ProducerId,
-    /// The producer epoch.
     pub epoch: ProducerEpoch,
     /// Whether the cluster has `transaction.version` 2. Kafka's clients learn that from ApiVersions.
     pub bumps_epoch: bool,
@@ -72,37 +69,37 @@ impl TransactionResponse {
 
 /// AddPartitionsToTxn, from a leader or from a producer before `transaction.version` 2.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct AddPartitionsRequest {
-    /// The producer.
     pub producer: Transactional,
-    /// The partitions that will get a marker.
+    /// The partitions to add to the transaction. Each will get a transaction marker.
     pub partitions: Vec<PartitionId>,
-    /// Only asks whether the producer has added them itself.
+    /// Whether to only verify that the producer has already added the partitions, without adding them.
     pub verify_only: bool,
 }
 
-/// AddOffsetsToTxn: adds a group's partition of `__consumer_offsets`, before `transaction.version` 2.
+/// AddOffsetsToTxn: adds a group's partition of `__consumer_offsets` to the transaction. Used before
+/// `transaction.version` 2.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct AddOffsetsRequest {
-    /// The producer.
     pub producer: Transactional,
-    /// The group.
     pub group: GroupId,
 }
 
-/// EndTxn.
+/// EndTxn: asks the coordinator to commit or abort the producer's transaction.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct EndTransactionRequest {
-    /// The producer.
     pub producer: Transactional,
-    /// Whether to commit, or to abort.
+    /// Whether to commit the transaction (`true`) or to abort it (`false`).
     pub commit: bool,
 }
 
 /// WriteTxnMarkers, for one transaction.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct WriteMarkersRequest {
-    /// The marker.
     pub marker: Marker,
     /// Whether the marker must have a newer epoch than the transaction's records.
     pub bumps_epoch: bool,
@@ -112,8 +109,8 @@ pub struct WriteMarkersRequest {
 
 /// TxnOffsetCommit: offsets that count only if the transaction commits.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct TransactionalCommitRequest {
-    /// The producer.
     pub producer: Transactional,
     /// The offsets, with the consumer's membership (KIP-447).
     pub commit: OffsetCommitRequest,

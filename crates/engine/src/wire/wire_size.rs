@@ -8,11 +8,11 @@ use super::share::{SharePartitionRequest, SharePartitionResponse};
 use super::{Message, RequestBody, ResponseBody};
 use crate::base::Subscription;
 
-/// Header of a request or response, with its size prefix.
+/// The size in bytes of the header of a request or response, with its size prefix.
 const FRAME: u32 = 40;
-/// A partition with some fields.
+/// The assumed size in bytes of one partition's entry in a message.
 const ELEMENT: u32 = 28;
-/// A member, broker or topic, with its strings.
+/// The assumed size in bytes of the entry of a member, broker or topic, with its strings.
 const NAMED: u32 = 64;
 
 impl Message {
@@ -55,7 +55,7 @@ fn elements(count: usize, each: u32) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX).saturating_mul(each)
 }
 
-/// A member with its metadata: a fixed size, and four bytes per owned partition.
+/// Returns the size in bytes of a group member with its metadata: a fixed size, plus four bytes per owned partition.
 fn named_bytes(metadata: &Subscription) -> u32 {
     NAMED + elements(metadata.owned.len(), 4)
 }

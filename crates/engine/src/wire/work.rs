@@ -6,7 +6,7 @@ use crate::base::{KeyId, Micros};
 /// A record in the work queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WorkItem {
-    /// The record's subject.
+    /// The entity that the record is about. With `sequence`, it identifies the record.
     pub subject: KeyId,
     /// Sequence number within the subject, from 1.
     pub sequence: u32,
@@ -19,69 +19,67 @@ pub struct WorkItem {
 /// Identifies a delivery. Workers acknowledge it.
 pub(crate) type Receipt = u64;
 
-/// A message to or from the work queue, or one of the systems.
+/// A message to or from the work queue, or a system around Kafka such as a database or the schema registry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkMessage {
-    /// Producer: store this record.
+    /// From a producer: asks the queue to store this record.
     Put(WorkItem),
-    /// Worker: request one message.
+    /// From a worker: requests one message from the queue.
     Receive {
-        /// Number of the worker's process. Deliveries for an earlier one are ignored.
+        /// The incarnation of the worker's process. Deliveries for an earlier incarnation are ignored.
         incarnation: u32,
     },
-    /// Queue: deliver a message. It stays hidden from other workers until its visibility timeout.
+    /// From the queue: delivers a message, which stays hidden from other workers until its visibility timeout.
     Delivered {
-        /// Number of the worker's process that requested it.
+        /// The incarnation of the worker's process that requested the message.
         incarnation: u32,
         /// Identifies the delivery.
         receipt: Receipt,
         /// Number of deliveries of this message.
         receives: u32,
-        /// The record.
         item: WorkItem,
     },
-    /// Worker: the message is processed and can be deleted.
+    /// From a worker: the message is processed, and the queue can delete it.
     Acknowledge {
         /// The acknowledged delivery.
         receipt: Receipt,
         /// Number of deliveries of this message.
         receives: u32,
-        /// The record.
         item: WorkItem,
     },
-    /// Service: commit a transaction with this row.
+    /// From the service: asks the database to commit a transaction with this row.
     Insert(WorkItem),
-    /// Service: commit a transaction with this row, and with its event in the outbox table.
+    /// From the service: asks the database to commit a transaction with this row, and with its event in the outbox
+    /// table.
     InsertWithEvent(WorkItem),
-    /// Database: the transaction is committed.
+    /// From the database: the transaction with this row is committed.
     Inserted(WorkItem),
-    /// Connect: send the entries of the log.
+    /// From Kafka Connect: requests the entries of the database's log.
     ReadLog {
-        /// The first one that it does not have.
+        /// The log sequence number of the first entry that Connect does not have.
         next: u32,
-        /// It will never ask for one before this.
+        /// The log sequence number below which Connect will never request an entry again.
         confirmed: u32,
     },
-    /// Connect: take a snapshot of an outbox table whose rows are deleted.
+    /// From Kafka Connect: requests a snapshot of an outbox table whose rows are deleted.
     TakeSnapshot,
-    /// Database: the table is empty, and the log continues at this log sequence number.
+    /// From the database: the outbox table is empty, and the log continues at this log sequence number.
     SnapshotTaken(u32),
-    /// Database: an entry of its log.
+    /// From the database: an entry of its log.
     LogEntry {
         /// The log sequence number, from 0.
         lsn: u32,
         /// The event in the outbox.
         item: WorkItem,
     },
-    /// Serializer: register this schema.
+    /// From a serializer: asks the schema registry to register this schema.
     Register(Schema),
-    /// Deserializer: send the schema with this id.
+    /// From a deserializer: asks the schema registry for the schema with this id.
     FindSchema(u8),
-    /// Registry: the answer to both.
+    /// From the schema registry: the response to `Register` or `FindSchema`.
     Registered {
-        /// The schema.
         schema: Schema,
-        /// Its id; `None` if it is refused.
+        /// The schema's id, or `None` if the registry has rejected the schema.
         id: Option<u8>,
     },
 }

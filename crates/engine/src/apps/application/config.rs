@@ -20,7 +20,8 @@ pub enum CommitStrategy {
 /// How the application handles a record that it cannot process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum FailurePolicy {
-    /// The application retries forever, with the last of the delays. The record blocks its partition.
+    /// The application retries forever, and repeats the last delay once the others are used up. The record blocks its
+    /// partition.
     #[default]
     Stop,
     /// The application skips the record.
@@ -38,7 +39,8 @@ pub enum FailurePolicy {
 }
 
 impl FailurePolicy {
-    /// Whether the application polls again after each failure, and reads the rest of its records again.
+    /// Whether the application seeks back and polls again after each failure, and so reads the rest of the poll's
+    /// records again.
     #[must_use]
     pub fn seeks_back(self) -> bool {
         matches!(self, Self::SeekBack | Self::SpringDefault)
@@ -51,18 +53,18 @@ impl FailurePolicy {
     }
 }
 
-/// `worker.order`: which records the workers of a consumer process one after the other.
+/// `worker.order`: which records a consumer's worker threads must process in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WorkerOrder {
-    /// The records of one key. Records without a key have no order.
+    /// Records with the same key are processed in order. Records without a key have no order.
     Key,
-    /// The records of one partition.
+    /// Records of the same partition are processed in order.
     Partition,
-    /// None: a free worker takes the next record.
+    /// No order is kept: a free worker takes the next record.
     None,
 }
 
-/// `processing.guarantee`: how an application keeps its results and its offsets together.
+/// `processing.guarantee`: how an application keeps its results consistent with its committed offsets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guarantee {
     /// The application commits its offsets after its results are stored.
@@ -74,10 +76,10 @@ pub enum Guarantee {
 }
 
 table! {
-    /// A call of an application after which a person can kill it.
+    /// A call in the application's poll loop after which a user can kill the process.
     #[derive(Hash)]
     pub enum CallName {
-        /// The application has records.
+        /// `poll()` has returned records.
         Poll = "poll",
         /// The application's transaction has begun.
         Begin = "begin",
@@ -93,7 +95,7 @@ table! {
 }
 
 config! {
-    /// An application's own settings.
+    /// The settings of a consumer's application, as opposed to those of Kafka's consumer.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ApplicationConfig as application_settings {
         /// How long the application works on each record. If records come faster, the lag grows.
@@ -140,7 +142,7 @@ config! {
         /// at once. With a new one, readers wait until that has timed out.
         #[setting(1720, restart.transactional.id, Transactions, Choice(&["same", "new"]))]
         pub has_new_id_at_restart: bool = false,
-        /// The application's state, and what it does with it.
+        /// The stream processing settings: which state the application keeps, and how it uses that state.
         pub stream: super::StreamConfig = super::StreamConfig::default(),
         /// With schema.registry: the schema that the application was built with. It fails at a record that lacks one of
         /// its fields. A change during a run deploys a new version of the application.
@@ -215,19 +217,19 @@ config! {
         /// first retry topic, only this group does.
         #[setting(993, redrive.to, Consumers, Choice(&["topic", "retry-topic"]))]
         pub redrives_to_retry_topic: bool = false,
-        /// The producer and the topics for its retries and dead letters.
+        /// The settings of the producer and the topics for retry records and dead letters.
         pub copies: super::RetryRecordConfig = super::RetryRecordConfig::default(),
     }
 }
 
 impl ApplicationConfig {
-    /// The most retry topics.
+    /// The maximum number of retry topics.
     pub(crate) const MAX_TIERS: u8 = 6;
 
-    /// The attempts of Spring's default error handler (`SeekUtils.DEFAULT_MAX_FAILURES`).
+    /// The number of attempts that Spring's default error handler makes at a record (`SeekUtils.DEFAULT_MAX_FAILURES`).
     pub(crate) const SPRING_ATTEMPTS: u32 = 10;
 
-    /// The wait after that many failed attempts, from 1; `None` after the last attempt.
+    /// Returns the backoff after `attempts` failed attempts (1 or more), or `None` if no attempt is left.
     pub fn delay_after(&self, attempts: u32) -> Option<Micros> {
         match self.policy {
             FailurePolicy::SpringDefault => (attempts < Self::SPRING_ATTEMPTS).then_some(0),
@@ -235,7 +237,7 @@ impl ApplicationConfig {
         }
     }
 
-    /// Whether each attempt at a failed record repeats the good records of its poll.
+    /// Whether each retry of a failed record also reprocesses the good records of the same poll.
     pub(crate) fn repeats_poll(&self) -> bool {
         self.fails_whole_poll && self.policy.seeks_back()
     }
@@ -257,7 +259,8 @@ impl ApplicationConfig {
         }
     }
 
-    /// Who reads the dead letters that are sent back.
+    /// Returns the role of the consumers that receive redriven dead letters: those of the first retry topic, or of the
+    /// main topic.
     #[must_use]
     pub fn redrives_to(&self) -> Role {
         if self.redrives_to_retry_topic && self.tiers() > 0 {
@@ -267,8 +270,8 @@ impl ApplicationConfig {
         }
     }
 
-    /// Whether the simulation can take a partition from it during its work. An application with results or a state
-    /// needs the end of its poll.
+    /// Whether the simulation can revoke a partition while the application is processing records. An application with
+    /// output topics or state must finish its poll first.
     pub(crate) fn survives_rebalance_in_work(&self) -> bool {
         !self.has_output() && self.stream.operation == Operation::None
     }
@@ -282,7 +285,8 @@ impl ApplicationConfig {
         }
     }
 
-    /// Whether the application sends records on, which needs a producer in each consumer's process.
+    /// Whether the application writes to retry topics or a dead-letter topic, which needs a producer in each consumer's
+    /// process.
     pub fn sends_on(&self) -> bool {
         self.tiers() > 0 || self.has_dead_letters()
     }
@@ -326,7 +330,7 @@ impl ApplicationConfig {
     }
 }
 
-/// The delays before attempts 2, 3 and so on.
+/// The backoff between the attempts at a failed record: the delays before attempts 2, 3 and so on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RetryDelays {
     /// A list of delays.
@@ -349,10 +353,10 @@ impl Default for RetryDelays {
 }
 
 impl RetryDelays {
-    /// The longest delay. Longer ones are cut.
+    /// The cap on a delay (one hour).
     pub const LONGEST_US: Micros = 3_600_000_000;
 
-    /// The most delays.
+    /// The maximum number of delays.
     pub const MAX: u8 = 30;
 
     /// Number of delays.
@@ -363,7 +367,7 @@ impl RetryDelays {
         }
     }
 
-    /// The delay after that many failed attempts, from 1; `None` after the last one.
+    /// Returns the delay after `attempts` failed attempts (1 or more), or `None` if the delays are used up.
     pub fn after(&self, attempts: u32) -> Option<Micros> {
         let place = attempts.checked_sub(1)?;
         match self {
@@ -386,31 +390,31 @@ impl RetryDelays {
     }
 }
 
-/// A rule for poison records.
+/// A rule that marks records as poison pills, whose processing always fails.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Poison {
-    /// The poison records.
+    /// The records that the rule selects.
     pub what: PoisonWhat,
-    /// Whether such a record kills the process instead of failing.
+    /// Whether a selected record kills the process instead of only failing.
     pub crash: bool,
 }
 
-/// The records that a rule selects.
+/// The records that a poison pill rule selects.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum PoisonWhat {
-    /// All records of this subject.
+    /// All records about this subject, whether or not they have a key.
     Key(String),
-    /// The record at this position of the topic.
+    /// The one record at this partition and offset.
     Offset {
         /// The partition's number.
         partition: u16,
-        /// The record's offset.
         offset: Offset,
     },
 }
 
 impl Poison {
-    /// The most rules.
+    /// The maximum number of poison pill rules.
     pub const MAX: usize = 100;
 }
 

@@ -1,5 +1,5 @@
-//! The systems behind a group that are not Kafka: the service that processing calls, the sink that it writes to,
-//! and the store of keys in retry.
+//! The external systems of a consumer group: the service that its application calls, the sink that it writes to, and
+//! the store of keys in retry.
 
 use super::{Handled, KeysInRetry, Poison, Sink, SinkMetrics};
 use crate::base::{KeyId, Offset, PartitionId, Random, config, grown};
@@ -17,7 +17,7 @@ pub(crate) enum AttemptOutcome {
 }
 
 config! {
-    /// Initial state of the service that processing calls, and of the sink.
+    /// The initial state of the downstream service that the application calls, and of its sink.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct DownstreamConfig as downstream_settings {
         /// Records that always fail: key:goal-42 for all about goal-42, offset:1:17 for the one at offset 17 of
@@ -50,14 +50,14 @@ config! {
     }
 }
 
-/// The downstream service, the sinks, and the store of keys in retry.
+/// The external systems of a consumer group: the downstream service, the sinks, and the store of keys in retry.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Downstream {
     /// The table from which the application publishes its results, with `processing.guarantee=outbox`.
     pub outbox: super::OutboxTable,
-    /// The move from a queue to Kafka, if this group is its target.
+    /// The migration from a queue to Kafka, if this group is its target.
     pub migration: Option<Box<super::Migration>>,
-    /// The sums of a stream application.
+    /// The stream processing metrics, summed over the group's consumers.
     pub stream: super::StreamMetrics,
     failure_percent: u8,
     down: bool,
@@ -66,16 +66,16 @@ pub(crate) struct Downstream {
     poison_places: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
-    /// The progress of the application, in all partitions that it reads.
+    /// The records that the application has handled, in all partitions that it reads.
     pub handled: Handled,
-    /// Calls of `commitSync()` that threw, because the user was not authorized or could not authenticate.
+    /// The number of `commitSync()` calls that threw because authorization or authentication failed.
     pub denied_commits: u64,
-    /// One for each topic of `group.topics`, because each topic numbers its records for itself.
+    /// One sink for each topic of `group.topics`, because each topic has its own sequence numbers.
     sinks: Vec<Sink>,
 }
 
 impl Downstream {
-    /// A service with these settings. Poison records are [set](Downstream::set_poison) separately, because
+    /// Creates the downstream systems without poison pills. Those are [set](Downstream::set_poison) separately, because
     /// they refer to subjects.
     pub(crate) fn new(config: &DownstreamConfig) -> Self {
         Self {
@@ -86,7 +86,8 @@ impl Downstream {
         }
     }
 
-    /// Whether no attempt can fail at the moment.
+    /// Whether every attempt is certain to succeed now: there is no outage, random failure, poison pill or key in
+    /// retry.
     pub(crate) fn is_calm(&self) -> bool {
         !self.down
             && self.failure_percent == 0
@@ -116,8 +117,8 @@ impl Downstream {
         (self.poison_subjects, self.poison_places) = (subjects, places);
     }
 
-    /// Decides an attempt to process a record, given its original partition and offset. Draws a random number only if
-    /// attempts can fail at random.
+    /// Decides the outcome of an attempt to process a record, given its original partition and offset. Draws a random
+    /// number only if attempts can fail at random.
     pub(crate) fn attempt(
         &self,
         record: &Record,
@@ -145,8 +146,8 @@ impl Downstream {
         }
     }
 
-    /// Applies the effects of records to the sink of a subscribed topic. `forgets` is a built-in mistake
-    /// ([`crate::node::Bug::DedupForgets`]).
+    /// Applies the effects of records to the sink of a subscribed topic. `forgets` turns deduplication off, as an
+    /// injected bug ([`crate::node::Bug::DedupForgets`]).
     #[inline]
     pub(crate) fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
         let dedup = self.dedup && !forgets;
@@ -156,7 +157,8 @@ impl Downstream {
         }
     }
 
-    /// The sink of a subscribed topic, once it has an effect.
+    /// Returns the sink of a subscribed topic, by its index in `group.topics`. Can be `None` until the first effect is
+    /// applied.
     pub(crate) fn sink(&self, subscription: usize) -> Option<&Sink> {
         self.sinks.get(subscription)
     }

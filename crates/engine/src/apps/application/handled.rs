@@ -1,37 +1,38 @@
-//! The records that a group has handled, by partition. A record that the group has passed without handling
-//! it is never read.
+//! Tracks which records a group has handled in each partition. A record that the group has moved past without handling
+//! it counts as never read.
 
 use crate::base::{Intervals, LeaderEpoch, Offset, PartitionId, RecordSet, ShortMap, TopicId};
 use crate::log::{Log, Record};
 use std::iter::Sum;
 use std::ops::Range;
 
-/// Handled records by partition: processed, skipped on purpose, or sent to another topic.
+/// The records that a group has handled in each partition: processed, skipped on purpose, or forwarded to another
+/// topic.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Handled {
     partitions: ShortMap<PartitionId, Lane>,
-    /// By the topic that they came from: the records that were skipped on purpose.
+    /// The records that were skipped on purpose, by source topic.
     skipped: ShortMap<TopicId, RecordSet>,
-    /// By the topic that they came from: the records that were sent to a retry topic, to the DLQ, or back.
+    /// The records that were forwarded to a retry topic or the DLQ, or were redriven, by source topic.
     sent_on: ShortMap<TopicId, RecordSet>,
 }
 
 #[derive(Debug, Clone, Default)]
 struct Lane {
-    /// The offset of the group's last `auto.offset.reset`.
+    /// The offset that the group's last `auto.offset.reset` moved it to.
     reset_to: Offset,
     done: Intervals,
-    /// For each leader epoch: the offsets from its first to its last handled record.
+    /// The offset range from the first to the last handled record of each leader epoch.
     epochs: ShortMap<LeaderEpoch, Range<Offset>>,
 }
 
-/// Records of a partition that a group has passed without reading them.
+/// Counts of the records that a group has moved past without reading them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct NeverRead {
-    /// Number of such records.
+    /// The total number of records that were never read.
     pub records: u64,
-    /// Records skipped by `auto.offset.reset`. The others were committed before they were processed, or a seek or an
-    /// offset reset skipped them.
+    /// The number of unread records that `auto.offset.reset` skipped. The rest were committed before they were
+    /// processed, or skipped by a seek or an offset reset.
     pub skipped_by_reset: u64,
 }
 
@@ -50,18 +51,19 @@ impl Handled {
         self.partitions.or_default(partition).reset_to = to;
     }
 
-    /// Where the group starts while it has no committed offset.
+    /// Returns the offset at which the group starts while it has no committed offset: the target of its last
+    /// `auto.offset.reset`, or 0.
     pub(crate) fn reset_to(&self, partition: PartitionId) -> Offset {
         self.partitions.get(&partition).map_or(0, |lane| lane.reset_to)
     }
 
-    /// Records a range of handled records.
+    /// Marks a range of offsets as handled.
     pub(crate) fn done(&mut self, partition: PartitionId, offsets: Range<Offset>) {
         let range = narrow(offsets.start)..narrow(offsets.end);
         self.partitions.or_default(partition).done.add(range);
     }
 
-    /// Records a range of processed records, which were appended in this leader epoch.
+    /// Marks a range of offsets as processed. `epoch` is the leader epoch in which their records were appended.
     pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
         let lane = self.partitions.or_default(partition);
         lane.done.add(narrow(offsets.start)..narrow(offsets.end));
@@ -82,7 +84,7 @@ impl Handled {
             .insert(record.subject, record.sequence);
     }
 
-    /// Notes that the record with this leader epoch and offset was sent to another topic.
+    /// Notes that the record with this leader epoch and offset was forwarded to another topic.
     pub(crate) fn send_on(&mut self, partition: PartitionId, (epoch, offset): (LeaderEpoch, Offset), record: &Record) {
         self.processed(partition, epoch, offset..offset + 1);
         self.sent_on
@@ -95,7 +97,7 @@ impl Handled {
         self.skipped.get(&topic)
     }
 
-    /// The records of a topic that were sent to another topic.
+    /// The records of a topic that were forwarded to a retry topic or the DLQ, or were redriven.
     pub(crate) fn sent_on(&self, topic: TopicId) -> Option<&RecordSet> {
         self.sent_on.get(&topic)
     }
@@ -121,7 +123,8 @@ impl Handled {
         let epochs = lane.into_iter().flat_map(|lane| lane.epochs.iter());
         let lost = epochs.filter_map(|(epoch, span)| {
             let in_log = log.end_offset_for(*epoch)?;
-            // If the log lacks the whole epoch, it answers with the end of an earlier one, which can be longer there.
+            // If the log lacks the whole epoch, `end_offset_for` returns the end of an earlier epoch, which can be
+            // longer in this log.
             let start = if in_log.epoch == *epoch {
                 in_log.end_offset
             } else {
@@ -133,7 +136,7 @@ impl Handled {
     }
 }
 
-/// Offsets of a run fit into 32 bits.
+/// Converts an offset to `u32`. All offsets of a run fit into 32 bits.
 fn narrow(offset: Offset) -> u32 {
     u32::try_from(offset).unwrap_or(u32::MAX)
 }

@@ -14,7 +14,8 @@ use std::collections::BTreeMap;
 /// Identity of a record: its subject, and the sequence number within that.
 pub(crate) type RecordId = (KeyId, u32);
 
-/// The records of each key in retry, with their tiers. Bounded by the records in the retry topics.
+/// The keys that have records in retry topics, with those records and their retry tiers. The size is bounded by the
+/// records in the retry topics.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct KeysInRetry {
     keys: BTreeMap<KeyId, Vec<(u8, RecordId)>>,
@@ -26,7 +27,7 @@ impl KeysInRetry {
         self.keys.is_empty()
     }
 
-    /// Records that a record is sent to a tier, from the main topic or from another tier.
+    /// Notes that a record is sent to the retry topic of `tier`, from the main topic or from another retry topic.
     pub(crate) fn enter(&mut self, key: KeyId, tier: u8, record: RecordId) {
         let waiting = self.keys.entry(key).or_default();
         waiting.retain(|(_, other)| *other != record);
@@ -43,8 +44,8 @@ impl KeysInRetry {
         }
     }
 
-    /// Where a record read in `tier` (0 for the main topic) must go instead of being processed: the next tier, if
-    /// another record of its key is in a later one.
+    /// Returns the next tier if another record of `key` is in a later retry tier, so that this record must follow it
+    /// there. `None` if the record may be processed. `tier` is where it was read, 0 for the main topic.
     pub(crate) fn follows_to(&self, key: KeyId, tier: u8, record: RecordId) -> Option<u8> {
         let mut others = self.keys.get(&key)?.iter().filter(|(_, other)| *other != record);
         others.any(|(of, _)| *of > tier).then_some(tier + 1)

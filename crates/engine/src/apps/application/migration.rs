@@ -1,4 +1,5 @@
-//! The move of an application from a queue to Kafka. For a while both deliver every message, and only one has effects.
+//! The migration of an application from a queue to Kafka. For a while both deliver every message, but only one side's
+//! consumers apply its effects.
 
 use super::{Sink, SinkMetrics};
 use crate::base::{KeyId, Micros};
@@ -6,34 +7,34 @@ use partitura_format::table;
 use std::collections::VecDeque;
 
 table! {
-    /// A step of the move.
+    /// A phase of the migration from a queue to Kafka.
     #[derive(Hash, Default)]
     pub enum MigrationStep {
-        /// There is no move.
+        /// There is no migration.
         #[default]
         Off = "off",
         /// Producers write only to the queue.
         Queue = "queue",
-        /// The producers write to both. The queue's consumers have the effects, and Kafka's read in the shadow.
+        /// The producers write to both the queue and Kafka. The queue's consumers apply the effects, and Kafka's
+        /// consumers run in shadow mode.
         Shadow = "shadow",
-        /// The producers write to both. Kafka's consumers have the effects.
+        /// The producers write to both the queue and Kafka. Kafka's consumers apply the effects.
         Switched = "switched",
         /// The producers write only to Kafka.
         Kafka = "kafka",
     }
 }
 
-/// Who has delivered a message.
+/// The system that delivers a message during a migration: the old queue or Kafka.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum MigrationSide {
-    /// The old queue.
     Queue,
-    /// Kafka.
     Kafka,
 }
 
 impl MigrationStep {
-    /// Whether producers write to that side.
+    /// Whether producers write to `side` in this phase.
     pub fn writes_to(self, side: MigrationSide) -> bool {
         !matches!(
             (self, side),
@@ -41,7 +42,7 @@ impl MigrationStep {
         )
     }
 
-    /// The side whose consumers have the effects.
+    /// Returns the side whose consumers apply the effects in this phase.
     pub fn in_charge(self) -> MigrationSide {
         if matches!(self, Self::Queue | Self::Shadow) {
             MigrationSide::Queue
@@ -52,11 +53,11 @@ impl MigrationStep {
 }
 
 impl MigrationSide {
-    /// The old one first.
+    /// Both sides of the migration, the old queue first.
     pub const BOTH: [Self; 2] = [Self::Queue, Self::Kafka];
 }
 
-/// A message of the move. Messages are ordered by the time at which they were sent.
+/// A message that was sent during a migration. Messages are ordered by send time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MigratedMessage {
     /// Time of `send()`.
@@ -65,7 +66,7 @@ pub struct MigratedMessage {
     pub id: (KeyId, u32),
 }
 
-/// What one side has done with a message.
+/// The state of a message on one side of a migration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MigrationOutcome {
     /// The producer did not write it to this side.
@@ -82,27 +83,27 @@ pub enum MigrationOutcome {
 struct TakenStep {
     step: MigrationStep,
     since_us: Micros,
-    /// Whether it holds only for the messages that are sent from then on.
+    /// Whether the phase applies only to messages sent at or after `since_us`, instead of to all messages.
     by_send_time: bool,
 }
 
-/// The steps so far, and the effects of both sides.
+/// The state of a migration from a queue to Kafka: its phases so far, and what each side has processed and applied.
 #[derive(Debug, Clone)]
 pub struct Migration {
-    /// Bounded by the actions of the run.
+    /// The phases so far, oldest first. Their number is bounded by the actions of the run.
     steps: Vec<TakenStep>,
-    /// How the next step is taken.
+    /// Whether the next phase will apply only to messages that are sent after it begins.
     by_send_time: bool,
     effects: Sink,
-    /// By side: the processed messages.
+    /// The messages that each side has processed.
     processed: [Sink; 2],
-    /// By side: of these, those that were written to both.
+    /// The messages that each side has processed, counting only those that were written to both sides.
     compared: [Sink; 2],
-    /// By side: of the processed messages, those with an effect.
+    /// The messages whose effect each side has applied.
     applied: [Sink; 2],
-    /// Messages that had no effect when their last side had processed them.
+    /// The messages that still had no effect after every side that received them had processed them.
     missed: Sink,
-    /// The last messages that either side has processed, each once.
+    /// The most recent messages that either side has processed, without duplicates.
     recent: VecDeque<MigratedMessage>,
     /// The number of messages that have left `recent`.
     earlier: u64,
@@ -111,7 +112,7 @@ pub struct Migration {
 impl Migration {
     const RECENT: usize = 64;
 
-    /// A move that begins with this step.
+    /// Creates a migration that begins in the phase `step`.
     pub fn new(step: MigrationStep, by_send_time: bool) -> Self {
         Self {
             steps: vec![TakenStep {
@@ -130,7 +131,7 @@ impl Migration {
         }
     }
 
-    /// Begins a step.
+    /// Switches to the phase `step` at `now`.
     pub fn take(&mut self, step: MigrationStep, now: Micros) {
         self.steps.push(TakenStep {
             step,
@@ -139,12 +140,12 @@ impl Migration {
         });
     }
 
-    /// Chooses whether each of the next steps holds only for the messages that are sent after it, or for all.
+    /// Sets whether future phases apply only to messages sent after they begin, or to all messages.
     pub(crate) fn switch_by(&mut self, by_send_time: bool) {
         self.by_send_time = by_send_time;
     }
 
-    /// The present step.
+    /// The current phase of the migration.
     pub fn step(&self) -> MigrationStep {
         self.step_at(Micros::MAX)
     }
@@ -154,14 +155,15 @@ impl Migration {
         taken.map_or(MigrationStep::Off, |taken| taken.step)
     }
 
-    /// The side that has the effect of a message that was sent then, if it processes the message now.
+    /// Returns the side that applies the effect of a message sent at `sent_us`, if the message is processed now.
     pub fn owner(&self, sent_us: Micros) -> MigrationSide {
         let holds = |taken: &&TakenStep| !taken.by_send_time || taken.since_us <= sent_us;
         let taken = self.steps.iter().rfind(holds);
         taken.map_or(MigrationStep::Off, |taken| taken.step).in_charge()
     }
 
-    /// A consumer of one side has processed a message.
+    /// Records that a consumer of `side` has processed a message, and applies the effect if that side is responsible
+    /// for the message.
     pub fn process(&mut self, side: MigrationSide, (subject, sequence): (KeyId, u32), sent_us: Micros) {
         let message = MigratedMessage {
             sent_us,
@@ -187,7 +189,7 @@ impl Migration {
         }
     }
 
-    /// What a side has done with a message so far.
+    /// Returns what `side` has done with a message so far.
     pub fn outcome(&self, side: MigrationSide, message: MigratedMessage) -> MigrationOutcome {
         let (subject, sequence) = message.id;
         if self.applied[side as usize].has(subject, sequence) {
@@ -206,13 +208,13 @@ impl Migration {
         self.processed.iter().any(|sink| sink.has(message.id.0, message.id.1))
     }
 
-    /// Whether each side that has got a message has processed it without an effect.
+    /// Whether a message is lost: every side that received it has processed it without applying its effect.
     pub fn is_lost(&self, message: MigratedMessage) -> bool {
         let outcomes = MigrationSide::BOTH.map(|side| self.outcome(side, message));
         !outcomes.contains(&MigrationOutcome::Waiting) && !outcomes.contains(&MigrationOutcome::Effect)
     }
 
-    /// The number of lost messages. A replay can still give them their effect.
+    /// The number of lost messages. A replay can still apply their effects.
     pub fn lost(&self) -> u64 {
         self.missed.metrics().applied - self.missed.common(&self.effects)
     }
@@ -222,12 +224,12 @@ impl Migration {
         (self.recent.iter().copied(), self.earlier)
     }
 
-    /// The effects of both sides together.
+    /// The sink counters for the effects of both sides together.
     pub fn effects(&self) -> SinkMetrics {
         self.effects.metrics()
     }
 
-    /// The messages that were written to both sides, and that only one has processed so far.
+    /// The number of messages that were written to both sides, and that only one side has processed so far.
     pub fn differences(&self) -> u64 {
         let [queue, kafka] = &self.compared;
         queue.metrics().applied + kafka.metrics().applied - 2 * queue.common(kafka)

@@ -4,10 +4,10 @@ use crate::base::{Intervals, KeyId, PartitionId};
 use crate::log::Record;
 use std::collections::BTreeMap;
 
-/// The records that wait to be published. The table outlives the application's processes.
+/// An outbox table: the records that wait to be published. The table outlives the application's processes.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OutboxTable {
-    /// The records that were ever inserted, like a unique index: their sequence numbers, by input and subject.
+    /// The sequence numbers of all records ever inserted, by input topic and subject. This acts as a unique index.
     inserted: BTreeMap<(usize, KeyId), Intervals>,
     /// The rows, each with the partition that its record came from. Bounded by one poll per consumer.
     rows: Vec<(PartitionId, Record)>,
@@ -27,7 +27,7 @@ impl OutboxTable {
         }
     }
 
-    /// Gives the row of a record that was processed again to the owner of that partition, who publishes it. With
+    /// Reassigns the row of a reprocessed record to the partition `from`, whose consumer then publishes it. With
     /// retries, the row can have come from another topic, whose consumer has no reason to publish again.
     pub(crate) fn take_over(&mut self, from: PartitionId, record: &Record) {
         let is_it = |row: &Record| (row.subject, row.sequence) == (record.subject, record.sequence);

@@ -1,18 +1,19 @@
-//! Settings of the copies that an application writes to its retry topics and its dead-letter topic.
+//! Settings for the records that an application writes to its retry topics and its dead-letter topic.
 
 use super::Role;
 use crate::base::config;
 
-/// `max.message.bytes` of a retry topic or a dead-letter topic, in bytes. `None` for that of the original topic.
+/// `max.message.bytes` of a retry topic or a dead-letter topic, in bytes. `None` means the limit of the original topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct RetryRecordLimit(pub Option<u32>);
 
-/// Settings of a producer that replace those of another one: Kafka's names, each with its value.
+/// Overrides of a producer's settings, as pairs of Kafka's config name and value.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ProducerOverrides(pub Vec<(&'static str, String)>);
 
 config! {
-    /// Where the copies differ from the original records. A copy is larger, because of its headers.
+    /// The settings in which retry records and dead letters differ from the original records. They are larger than the
+    /// originals, because of their headers.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct RetryRecordConfig as retry_record_settings {
         /// Settings of the producer that writes retries and dead letters: max.request.size:2000000,acks:1. It has
@@ -30,7 +31,7 @@ config! {
 }
 
 impl RetryRecordConfig {
-    /// The own `max.message.bytes` of the topic that consumers with that role read.
+    /// Returns the `max.message.bytes` override of the topic that consumers in `role` read, or `None` if it has none.
     #[must_use]
     pub fn limit_for(&self, role: Role) -> Option<u32> {
         match role {

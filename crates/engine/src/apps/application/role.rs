@@ -1,13 +1,13 @@
 //! The role of a consumer in the application.
 
-/// Part of the application that a consumer belongs to.
+/// The role of a consumer: whether it reads the main topic, a retry topic or the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Role {
-    /// Reads the topic.
+    /// Reads the main topic.
     #[default]
     Main,
-    /// Reads the retry topic of this tier, from 1, and retries each record when it is due.
+    /// Reads the retry topic of this tier (starting at 1), and retries each record when it is due.
     Retry(u8),
-    /// Reads the dead-letter topic, and holds its records until a user sends them back.
+    /// Reads the dead-letter topic, and holds its records until a user redrives them.
     DeadLetter,
 }

@@ -8,9 +8,9 @@ use crate::base::{Intervals, KeyId, RecordSet};
 /// topic or from a duplicate, has the same effect.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Sink {
-    /// By subject: all records up to this sequence number have been applied.
+    /// For each subject, the sequence number up to which all records have been applied.
     up_to: Vec<u32>,
-    /// By subject: applied records after a gap. Empty if there never was a gap.
+    /// For each subject, the sequence numbers that were applied after a gap. Empty if there never was a gap.
     above: Vec<Intervals>,
     metrics: SinkMetrics,
 }
@@ -49,7 +49,8 @@ impl Sink {
         }
     }
 
-    /// Adds a record that is not the next one. Returns whether it is new.
+    /// Adds a sequence number for the subject at `index`, on the slow path for duplicates and gaps. Returns whether the
+    /// number is new.
     #[cold]
     fn add(&mut self, index: usize, sequence: u32) -> bool {
         if sequence <= self.up_to[index] {
@@ -99,7 +100,6 @@ impl Sink {
         applied
     }
 
-    /// The counters.
     pub(crate) fn metrics(&self) -> SinkMetrics {
         self.metrics
     }

@@ -1,4 +1,4 @@
-//! Settings and metrics of stream processing: applications with a state, as Kafka Streams builds them.
+//! Settings and metrics of stream processing: stateful applications, as built with Kafka Streams.
 
 use super::Guarantee;
 use crate::base::{Micros, config};
@@ -6,9 +6,9 @@ use crate::log::MaxMillis;
 use partitura_format::table;
 
 table! {
-    /// What an application does with its records.
+    /// The stream processing operation that an application applies to its records.
     pub enum Operation {
-        /// The application has no state.
+        /// The application does no stream processing.
         None = "none",
         /// The application writes each record to `output.topic`, with its subject as key.
         Repartition = "repartition",
@@ -26,9 +26,9 @@ table! {
 table! {
     /// When the count of a window goes to `output.topic`.
     pub enum Emit {
-        /// Each time that it leaves the cache.
+        /// The count is emitted each time it is flushed from the cache.
         Updates = "updates",
-        /// A buffer behind the cache holds it until the window has closed (`KTableSuppressProcessorSupplier`).
+        /// A buffer behind the cache holds the count until its window has closed (`KTableSuppressProcessorSupplier`).
         Suppress = "suppress",
         /// The count is read from the store when the window has closed (`EmitStrategy.onWindowClose`).
         OnWindowClose = "onWindowClose",
@@ -44,13 +44,13 @@ table! {
         Changelog = "changelog",
         /// The application reads an internal topic with each change of its store, as Kafka Streams does.
         Internal = "internal",
-        /// The application begins with nothing.
+        /// The application restores nothing, and starts with an empty state.
         None = "none",
     }
 }
 
 config! {
-    /// An application that processes a stream.
+    /// The settings of a stream processing application.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct StreamConfig as stream_settings {
         /// What the application does. repartition: it writes each record to output.topic with its subject as key.
@@ -118,13 +118,13 @@ config! {
 impl StreamConfig {
     const COMMIT_INTERVAL_US: Micros = 30_000_000;
 
-    /// Whether the application has a state.
+    /// Whether the application is stateful: it counts, merges counts or joins.
     #[inline]
     pub fn is_stateful(&self) -> bool {
         self.has_counts() || self.operation == Operation::Join
     }
 
-    /// Whether its state and its results are counts. The sequence number of such a result is its count.
+    /// Whether the application's state and results are counts. Such a result carries its count as its sequence number.
     #[inline]
     pub fn has_counts(&self) -> bool {
         matches!(self.operation, Operation::Count | Operation::Merge)
@@ -145,20 +145,20 @@ impl StreamConfig {
     }
 }
 
-/// Why an application has refused its topics.
+/// The reason why a stream application has rejected its topics: a mismatch of partition counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StreamRefusal {
-    /// The topics of its join have different numbers of partitions.
+    /// The topics of the join have different numbers of partitions.
     Join,
-    /// The application's changelog has another number of partitions than its input.
+    /// The changelog and the input topic have different numbers of partitions.
     Changelog,
-    /// The application's repartition topic has another number of partitions than Kafka Streams would give it now.
+    /// The repartition topic does not have the number of partitions that Kafka Streams would give it now.
     Repartition,
 }
 
 impl StreamRefusal {
-    /// The name of the exception. With the new protocol the coordinator checks the topics, and has one status for all
-    /// that is wrong with their partitions (`StreamThread.handleStreamsRebalanceData`).
+    /// Returns the name of the exception that Kafka Streams throws. With the streams protocol the coordinator checks
+    /// the topics, and reports every partition mismatch with one status (`StreamThread.handleStreamsRebalanceData`).
     #[must_use]
     pub fn exception(self, has_classic_protocol: bool) -> &'static str {
         match self {
@@ -173,24 +173,25 @@ impl StreamRefusal {
 pub struct RepartitionTopic {
     /// The topic's name.
     pub name: String,
-    /// The topic must have as many partitions as the largest of these topics.
+    /// The topics that determine the partition count: the repartition topic must have as many partitions as the largest
+    /// of them.
     pub follows: Vec<String>,
 }
 
-/// Sums over all consumers of such an application.
+/// The metrics of a stream processing application, summed over all its consumers.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StreamMetrics {
     /// Records that came after their window had closed.
     pub late: u64,
     /// Records without a key or a value that Kafka Streams has dropped. With `late`, they are `dropped-records-total`.
     pub incomplete: u64,
-    /// Records whose row was in the table.
+    /// The number of records for which the join found a row in the table.
     pub joined: u64,
-    /// Records whose row was not.
+    /// The number of records for which the join found no row in the table.
     pub unjoined: u64,
-    /// The records that the last restore has read.
+    /// The number of records that the last state restore read.
     pub restored: u64,
-    /// How long it took.
+    /// The duration of the last state restore.
     pub restore_us: Micros,
     /// Set if a consumer has refused topics with different numbers of partitions.
     pub refusal: Option<StreamRefusal>,

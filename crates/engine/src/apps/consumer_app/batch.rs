@@ -14,12 +14,12 @@ impl ConsumerApp {
         self.config.application.batch_size > 1
     }
 
-    /// The number of records in the next call; 1 without batches.
+    /// The number of records in the next call to the downstream service; 1 without batch processing.
     pub(super) fn batch_len(&self) -> usize {
         if self.has_batches() { self.batch().count() } else { 1 }
     }
 
-    /// The records in hand that are in the partition of the first one.
+    /// Returns the unprocessed records of the poll that are in the same partition as the next one.
     pub(super) fn rest_of_partition(&self) -> impl Iterator<Item = InHand> {
         let slot = self.state.work.front().map(|run| run.slot);
         let runs = self.state.work.iter().take_while(move |run| Some(run.slot) == slot);
@@ -54,7 +54,7 @@ impl ConsumerApp {
         self.survives_record(ctx)
     }
 
-    /// Takes the failed record out of the way with `handle`, and with it the other records of its batch.
+    /// Calls `handle` for the failed record, and then for each other record of its batch, which fails with it.
     pub(super) fn handle_failed_batch(
         &mut self,
         (first, attempt, why): (&InHand, u32, FailureWhy),

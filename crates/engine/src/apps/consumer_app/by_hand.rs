@@ -1,4 +1,4 @@
-//! A consumer whose application is driven from outside, call by call, like a program that tries out the client.
+//! A consumer that is driven manually from outside, call by call, as by a test program for the client.
 
 use super::ConsumerApp;
 use super::poll::Phase;
@@ -16,27 +16,27 @@ pub struct PolledRecord {
     pub offset: Offset,
     pub record: Record,
     pub timestamp: Timestamp,
-    /// When `poll()` returned it.
+    /// The time at which `poll()` returned the record.
     pub polled_us: Micros,
 }
 
-/// Where a record is stored, or why it is not.
+/// The result of a `send()`: the record's partition and offset, or the exception.
 type Outcome = Result<(PartitionId, Offset), Exception>;
 
-/// The results of the calls. The caller takes them out.
+/// The results of the calls to a manually driven consumer and its producer. The caller drains them.
 #[derive(Debug, Clone, Default)]
 pub struct CallResults {
     /// The records of all polls.
     pub records: Vec<PolledRecord>,
-    /// The exception of the last call of the consumer.
+    /// The exception that the last consumer call threw, if any.
     pub thrown: Option<Exception>,
-    /// The answer to [`ConsumerCall::Committed`].
+    /// The result of [`ConsumerCall::Committed`].
     pub committed: Option<OffsetFetchResponse>,
-    /// The outcomes of the producer's records, by ticket.
+    /// The callback results of the producer's `send()` calls, each with the id of its call.
     pub sent: Vec<(u32, Outcome)>,
-    /// The records whose `send()` has thrown, by ticket.
+    /// The exceptions that `send()` itself has thrown, each with the id of its call.
     pub refused: Vec<(u32, Thrown)>,
-    /// The results of the producer's other calls.
+    /// The results of the producer's calls other than `send()`.
     pub returned: Vec<(ProducerCall, Result<(), Thrown>)>,
 }
 
@@ -49,7 +49,7 @@ pub(super) struct ByHand {
 }
 
 impl ConsumerApp {
-    /// A consumer that does nothing until it is [called](ConsumerCall).
+    /// Switches to manual mode, in which the consumer does nothing until it is [called](ConsumerCall).
     #[must_use]
     pub fn by_hand(mut self) -> Self {
         self.by_hand = Some(Box::default());
@@ -58,18 +58,18 @@ impl ConsumerApp {
         self
     }
 
-    /// The results of a consumer that is driven from outside.
+    /// Returns the results of the calls so far, or `None` if the consumer is not driven manually.
     pub fn results(&mut self) -> Option<&mut CallResults> {
         self.by_hand.as_mut().map(|hand| &mut hand.results)
     }
 
-    /// Whether the last call is still at work. `poll()` and `position()` are until the caller ends them.
+    /// Whether the last call is still blocking. `poll()` and `position()` block until the caller ends them.
     #[must_use]
     pub fn is_in_call(&self) -> bool {
         self.phase() != Phase::Processing
     }
 
-    /// The most records that the current call returns.
+    /// The maximum number of records that the current call may return.
     #[inline]
     pub(super) fn max_poll_records(&self) -> u32 {
         let takes_none = self.by_hand.as_ref().is_some_and(|hand| !hand.takes_records);
@@ -106,7 +106,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Returns the polled records to the caller. Returns whether there is one.
+    /// Hands the polled records to the caller of a manually driven consumer. Returns `false` if the consumer is not
+    /// driven manually.
     pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = &mut self.by_hand else { return false };
         for run in self.state.work.drain(..) {
@@ -125,8 +126,7 @@ impl ConsumerApp {
         true
     }
 
-    /// Throws because a partition needs a reset that `auto.offset.reset` forbids. A position that is out of range
-    /// stays.
+    /// Throws because a partition needs a reset that `auto.offset.reset` forbids. An out-of-range position is kept.
     pub(super) fn throw_for_reset(&mut self, partition: PartitionId, ctx: &mut AppCtx) {
         let exception = if self.consumer.keep_position(partition) {
             Exception::Of(ErrorCode::OffsetOutOfRange)
@@ -139,7 +139,7 @@ impl ConsumerApp {
         self.return_from_call(ctx);
     }
 
-    /// Keeps what the producer in its process reports.
+    /// Saves a result of this process's producer for the caller of a manually driven consumer.
     pub(super) fn keep_result(&mut self, local_call: LocalCall) {
         match (self.results(), local_call) {
             (Some(results), LocalCall::Sent { ticket, stored }) => results.sent.push((ticket, stored)),

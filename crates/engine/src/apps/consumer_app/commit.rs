@@ -14,7 +14,8 @@ impl ConsumerApp {
         !self.consumer.config().auto_commit && self.config.application.commit == strategy
     }
 
-    /// The processed offsets of this poll's partitions that have moved since the last call.
+    /// Returns the processed offsets to commit: those of this poll's partitions that have advanced since the last call.
+    /// With Kafka Streams, returns all uncommitted ones.
     pub(super) fn take_processed(&mut self) -> Vec<(PartitionId, Offset)> {
         if self.is_kafka_streams() {
             return self.uncommitted_offsets();
@@ -71,7 +72,7 @@ impl ConsumerApp {
         false
     }
 
-    /// `commitSync()` has returned or thrown.
+    /// Continues the application after `commitSync()` has returned or thrown.
     pub(super) fn after_commit(&mut self, result: CommitResult, ctx: &mut AppCtx) {
         if result == CommitResult::Refused {
             ctx.downstream.denied_commits += 1;
@@ -81,25 +82,25 @@ impl ConsumerApp {
             }
         }
         match result {
-            // In `poll()` the consumer joins again.
+            // The consumer rejoins the group in `poll()`.
             CommitResult::Failed => {
                 self.state.work.clear();
                 self.consumer.enter_poll();
             }
-            // They may only be processed after their commit.
+            // The polled records may only be processed after they are committed.
             CommitResult::Rebalancing | CommitResult::TimedOut | CommitResult::Refused
                 if self.commits_by_itself(CommitStrategy::BeforeProcessing) =>
             {
                 self.put_back();
                 self.consumer.enter_poll();
             }
-            // More records may be processed before the next attempt, so it has to flush the cache again.
+            // More records may be processed before the next attempt, so that attempt has to flush the cache again.
             CommitResult::Rebalancing | CommitResult::TimedOut if self.is_kafka_streams() => {
                 self.retry_commit(ctx.now());
                 self.resume(ctx);
             }
-            // Only with the cooperative protocol does an application work during a rebalance. Dead letters in hand must
-            // stay uncommitted. The others are committed when the next letter is sent back.
+            // Only with the cooperative protocol does an application work during a rebalance. Held dead letters must
+            // stay uncommitted. The redriven ones are committed at the next redrive.
             CommitResult::Rebalancing if self.config.role != Role::DeadLetter => {
                 self.consumer.defer_commit();
                 self.resume(ctx);
@@ -108,7 +109,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Continues with the records in hand, or polls again.
+    /// Continues with the remaining records of the poll, or polls again.
     fn resume(&mut self, ctx: &mut AppCtx) {
         if self.by_hand.is_some() && self.consumer.is_open() {
             self.return_from_call(ctx);
@@ -120,7 +121,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Seeks back to the records in hand, to read them again.
+    /// Drops the unprocessed records of the poll and seeks back, so that they are fetched again.
     pub(super) fn put_back(&mut self) {
         for run in std::mem::take(&mut self.state.work) {
             self.consumer.seek_to_stored(run.slot);

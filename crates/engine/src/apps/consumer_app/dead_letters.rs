@@ -1,7 +1,7 @@
-//! Dead letters in hand: a consumer of the dead-letter topic holds them until a user sends them back.
+//! A consumer of the dead-letter topic holds the dead letters in memory until a user redrives them.
 //!
-//! Dead letters in hand are not committed, so the partition's next owner holds them again after a crash. The committed
-//! offset advances up to the first letter that was not sent back.
+//! Held dead letters are not committed, so the partition's next owner reads them again after a crash. The committed
+//! offset advances up to the first one that was not redriven.
 
 use super::ConsumerApp;
 use super::poll::Phase;
@@ -13,34 +13,33 @@ use crate::log::RetryHeaders;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
-/// How long a partition is paused when there is no room for more dead letters.
+/// How long a partition is paused when the application cannot hold any more dead letters.
 const FULL_US: Micros = 10_000_000;
 
-/// A dead letter in hand.
+/// A dead letter that a consumer has read, and holds until a user redrives it.
 #[derive(Debug, Clone, Copy)]
 pub struct HeldDeadLetter {
     /// The dead letter's partition of the dead-letter topic.
     pub partition: PartitionId,
     /// The dead letter's offset in that partition.
     pub offset: Offset,
-    /// The leader epoch of its batch.
+    /// The leader epoch of the dead letter's batch.
     pub leader_epoch: LeaderEpoch,
-    /// The record.
     pub record: crate::log::Record,
-    /// Headers with the history of its retries.
+    /// The headers with the record's retry history.
     pub headers: RetryHeaders,
-    /// Whether the letter is being sent back.
+    /// Whether a redrive of the dead letter is in flight.
     pub is_leaving: bool,
 }
 
-/// The letters in hand, in order of arrival.
+/// The dead letters that a consumer holds, in order of arrival.
 #[derive(Debug, Clone, Default)]
 pub(super) struct DeadLetters {
     letters: Vec<HeldDeadLetter>,
 }
 
 impl DeadLetters {
-    /// The most letters that an application holds.
+    /// The maximum number of dead letters that an application holds.
     const MAX: usize = 1_000;
 
     fn place(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
@@ -50,13 +49,13 @@ impl DeadLetters {
 }
 
 impl ConsumerApp {
-    /// The dead letters in hand.
+    /// The dead letters that this consumer holds until they are redriven.
     #[must_use]
     pub fn dead_letters(&self) -> &[HeldDeadLetter] {
         &self.state.letters.letters
     }
 
-    /// Moves the records of the last poll to the dead letters in hand. Pauses their partition if there is no room.
+    /// Adds the records of the last poll to the held dead letters. Pauses their partition if the limit is reached.
     pub(super) fn take_dead_letters(&mut self, ctx: &mut AppCtx) {
         let letters = &mut self.state.letters.letters;
         letters.retain(|letter| self.consumer.slot(letter.partition).is_some());
@@ -99,7 +98,7 @@ impl ConsumerApp {
         };
         for index in 0..self.state.letters.letters.len() {
             let letter = self.state.letters.letters[index];
-            // Letters of a lost partition belong to its new owner.
+            // The dead letters of a lost partition belong to its new owner.
             let Some(slot) = self.consumer.slot(letter.partition).filter(|_| wanted(&letter)) else {
                 continue;
             };
@@ -123,7 +122,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Removes a dead letter that is stored in its topic again.
+    /// Removes a dead letter whose redrive was acknowledged, and commits as far as possible.
     pub(super) fn redriven(&mut self, partition: PartitionId, offset: Offset, now: Micros) {
         if let Some(place) = self.state.letters.place(partition, offset) {
             self.state.letters.letters.remove(place);
@@ -131,14 +130,14 @@ impl ConsumerApp {
         self.commit_redriven(now);
     }
 
-    /// Keeps a dead letter that its topic has refused.
+    /// Keeps holding a dead letter whose redrive has failed, so that it can be redriven again.
     pub(super) fn redrive_failed(&mut self, partition: PartitionId, offset: Offset) {
         if let Some(index) = self.state.letters.place(partition, offset) {
             self.state.letters.letters[index].is_leaving = false;
         }
     }
 
-    /// Commits each partition up to its first dead letter in hand.
+    /// Commits each partition up to its first dead letter that is still held.
     fn commit_redriven(&mut self, now: Micros) {
         if self.phase() != Phase::Polling {
             return;

@@ -1,5 +1,5 @@
-//! The deserializer of records that name their schema. It asks the registry once for each id and topic, because
-//! the topic is a part of the subject (`KafkaAvroDeserializer`).
+//! The deserializer of records that carry a schema id. It queries the schema registry once for each id and topic,
+//! because the topic is part of the registry subject (`KafkaAvroDeserializer`).
 
 use super::ConsumerApp;
 use crate::apps::application::AttemptOutcome;
@@ -10,7 +10,7 @@ use crate::trace::Fact;
 use crate::wire::{Schema, WorkMessage};
 use std::sync::Arc;
 
-/// How long the application waits for the registry before it asks again.
+/// How long the application waits for the schema registry before it repeats the request.
 const ASKS_AGAIN_US: Micros = 1_000_000;
 
 impl ConsumerApp {
@@ -48,7 +48,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Deploys a version that reads with this schema. Its deserializer knows no id yet.
+    /// Deploys a new version of the application that reads with `schema`. The deserializer's cache starts empty.
     pub(crate) fn deploy(&mut self, schema: Schema) {
         Arc::make_mut(&mut self.config).application.schema = schema;
         self.state.schemas.clear();

@@ -1,4 +1,5 @@
-//! The way of a new count from its store to `output.topic`: through the cache, and perhaps until its window has closed.
+//! Emits new counts from a state store to `output.topic`. They pass through the cache, and may be held back until their
+//! window has closed.
 
 use super::store::Windows;
 use crate::apps::application::{Emit, StreamConfig};
@@ -7,27 +8,27 @@ use crate::log::Timestamp;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort_by_key;
 
-/// What an entry of the cache needs beside its key: the count, its timestamp, the pointers of its list, and where its
-/// record came from. It is an estimate.
+/// The estimated size of a cache entry without its key: the count, its timestamp, the list pointers, and the origin of
+/// its record.
 const ENTRY_BYTES: u64 = 80;
-/// The least time between two searches for closed windows (`AbstractKStreamTimeWindowAggregateProcessor`).
+/// The minimum time between two searches for closed windows (`AbstractKStreamTimeWindowAggregateProcessor`).
 const EMIT_INTERVAL_US: Micros = 1_000_000;
 
-/// A new count.
+/// An updated count for one key and window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Update {
-    /// The start of its window; 0 without windows.
+    /// The start of the count's window; 0 without windows.
     pub(super) window: Timestamp,
     pub(super) key: KeyId,
     pub(super) count: u32,
-    /// The latest timestamp of its records.
+    /// The latest timestamp among the counted records.
     pub(super) timestamp: Timestamp,
 }
 
-/// The counts of one store that are not written yet. Each map has at most one entry for each count of the store.
+/// The counts of one state store that are not emitted yet. Each map has at most one entry for each count of the store.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Unwritten {
-    /// The cache, by window and key. The number tells the order of the last changes.
+    /// The cached counts, by window and key. The `u64` orders them by their last change.
     cache: BTreeMap<(Timestamp, KeyId), (u64, Update)>,
     changes: u64,
     pub(super) cache_bytes: u64,
@@ -35,7 +36,8 @@ pub(super) struct Unwritten {
     held: BTreeMap<(Timestamp, KeyId), Update>,
     /// The latest timestamp that has reached `held` since the task began.
     held_time: Option<Timestamp>,
-    /// With `onWindowClose`: the stream time of the last search for closed windows, and when the next search may be.
+    /// With `onWindowClose`, the stream time of the last search for closed windows. `next_search_us` is the earliest
+    /// time of the next one.
     emitted_to: Option<Timestamp>,
     next_search_us: Micros,
 }
@@ -46,9 +48,11 @@ impl Unwritten {
         self.cache.len()
     }
 
-    /// Puts a count into the cache, in the place of an older one. `key_bytes` is the size of its key.
+    /// Puts a count into the cache, replacing an older one for the same window and key. `key_bytes` is the size of its
+    /// key.
     pub(super) fn put(&mut self, mut update: Update, key_bytes: u32) {
         match self.cache.get(&(update.window, update.key)) {
+            // The cached count covers the earlier records too, so it keeps the latest of their timestamps.
             Some((_, before)) => update.timestamp = update.timestamp.max(before.timestamp),
             None => self.cache_bytes += ENTRY_BYTES + u64::from(key_bytes),
         }
@@ -64,7 +68,7 @@ impl Unwritten {
         cached.into_iter().map(|(_, update)| update).collect()
     }
 
-    /// Passes on the counts that have left the cache. Returns the results that are to be written now.
+    /// Applies `window.emit` to the counts that were flushed from the cache. Returns the results to write now.
     pub(super) fn emit(&mut self, changes: &[Update], config: &StreamConfig) -> Vec<Update> {
         match (config.emit, self.held_time) {
             (Emit::Updates, _) => changes.to_vec(),
@@ -72,7 +76,7 @@ impl Unwritten {
                 .iter()
                 .flat_map(|update| self.suppress(*update, Windows::new(config)))
                 .collect(),
-            // The next owner takes all that was closed at the commit for written.
+            // The task's next owner assumes that every window that was closed at the commit has been emitted.
             (Emit::OnWindowClose, Some(time)) => self.search(time, config),
             (Emit::OnWindowClose, None) => Vec::new(),
         }
@@ -84,7 +88,7 @@ impl Unwritten {
         self.take_closed(time, windows)
     }
 
-    /// Returns the latest timestamp so far.
+    /// Holds a count back until its window closes. Returns the latest timestamp of any count held so far.
     fn hold(&mut self, update: Update) -> Timestamp {
         self.held.insert((update.window, update.key), update);
         *self
@@ -127,7 +131,8 @@ impl Unwritten {
         closed
     }
 
-    /// Takes over a count of an earlier owner. What that has written stays written, but its stream time is not kept.
+    /// Restores a count of the task's previous owner. Windows that were already emitted are not emitted again, but the
+    /// stream time is not kept.
     pub(super) fn restore(&mut self, update: Update, windows: Windows) {
         let time = self.hold(update);
         self.take_closed(time, windows);

@@ -1,5 +1,6 @@
-//! A record whose copy cannot be written stops its partition: the application may not commit it, so it reads the
-//! record again and again (Spring's `DeadLetterPublishingRecoverer` with `failIfSendResultIsError`, the default).
+//! A record that cannot be written to its retry topic or dead-letter topic blocks its partition. The application may
+//! not commit it, so it reads the record again and again (Spring's `DeadLetterPublishingRecoverer` with
+//! `failIfSendResultIsError`, the default).
 
 use super::ConsumerApp;
 use super::poll::Phase;
@@ -10,20 +11,20 @@ use crate::log::Record;
 use crate::node::AppCtx;
 use crate::trace::PauseWhy;
 
-/// The time until the record is read again. Spring seeks at once, and then waits this long for the open fetch of a
-/// quiet partition. The fixed time keeps a run without latency from spinning.
+/// The delay before a record is read again after its retry write has failed. Spring seeks at once, and then waits this
+/// long for the pending fetch of an idle partition. The fixed delay keeps a run without latency from spinning.
 const READ_AGAIN_US: Micros = 500_000;
 
-/// A record whose copy could not be written.
+/// A record that could not be written to a retry topic or the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FailedRetryWrite {
-    /// The partition that it blocks, of the topic or of a retry topic.
+    /// The partition that the record blocks, in the main topic or in a retry topic.
     pub partition: PartitionId,
     /// The record's offset in that partition.
     pub offset: Offset,
-    /// Where the copy should go.
+    /// The topic that the record was to be forwarded to.
     pub to: Destination,
-    /// The result of the last send.
+    /// The error of the last send.
     pub error: ErrorCode,
 }
 
@@ -47,8 +48,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Seeks back to the record whose copy has failed. Records after it that are done already are processed again. A
-    /// worker only tries its record again.
+    /// Seeks back to a record whose retry write has failed, and pauses its partition briefly. Later records that are
+    /// already done are processed again. A worker only retries its own record.
     pub(super) fn stop_at(&mut self, copy: FailedRetryWrite, record: Record, ctx: &mut AppCtx) {
         let until_us = ctx.now() + READ_AGAIN_US;
         if self.has_workers() {
@@ -71,7 +72,7 @@ impl ConsumerApp {
         let is_in_hand = self.state.work.front().is_some_and(|run| run.slot == slot);
         self.pause_at((slot, copy.partition), copy.offset, until_us, PauseWhy::CopyFailed, ctx);
         if is_in_hand {
-            // The timer and the attempts were those of a record that is dropped now.
+            // The timer and the attempt count belonged to a record that has just been dropped.
             self.state.timer += 1;
             self.state.failed = None;
             if self.phase() == Phase::Processing {

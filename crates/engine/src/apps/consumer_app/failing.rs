@@ -11,7 +11,7 @@ use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
 impl ConsumerApp {
-    /// The retry tier that this consumer reads; 0 for the topic itself.
+    /// The retry tier that this consumer reads, starting at 1; 0 if it does not read a retry topic.
     pub(super) fn tier(&self) -> u8 {
         match self.config.role {
             Role::Retry(tier) => tier,
@@ -63,7 +63,8 @@ impl ConsumerApp {
         self.pause_here(hand, until_us, PauseWhy::Stopped, ctx);
     }
 
-    /// Number of earlier failed attempts at the record, which fails for that reason now.
+    /// Returns the number of earlier failed attempts at the record. `why` is the current failure: with the seek-back
+    /// policies, a different cause resets the count.
     fn attempts_at(&self, hand: &InHand, why: FailureWhy) -> u32 {
         let stopped = self.state.stopped.attempts(hand.partition, hand.offset);
         match self.config.application.policy {
@@ -93,7 +94,7 @@ impl ConsumerApp {
         false
     }
 
-    /// Handles the last failed attempt: sends the record to the dead letters, or skips it.
+    /// Handles the last failed attempt: sends the record to the dead-letter topic, or skips it.
     pub(super) fn give_up_on(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         if self.config.application.has_dead_letters() {
             self.send_on(hand, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
@@ -113,7 +114,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Skips the record in hand.
+    /// Skips the current record, and moves on to the next.
     fn skip(&mut self, hand: &InHand, ctx: &mut AppCtx) {
         self.send_stream_dead_letter(hand, ctx);
         ctx.record(Fact::RecordSkipped {
@@ -133,7 +134,7 @@ impl ConsumerApp {
         self.pass(hand);
     }
 
-    /// Finishes the record in hand, which was skipped or sent on.
+    /// Moves past the current record, which was skipped or forwarded, and stores its offset.
     pub(super) fn pass(&mut self, hand: &InHand) {
         self.take_one();
         self.consumer
@@ -150,7 +151,8 @@ impl ConsumerApp {
         delay_us - most + ctx.random().below_u64(2 * most + 1)
     }
 
-    /// Sleeps in the thread if the record in hand is not due yet, and `retry.wait` says so. Returns whether it sleeps.
+    /// Blocks the thread until the current retry record is due, if `retry.wait` is `sleep`. Returns whether the thread
+    /// sleeps.
     pub(super) fn sleeps_until_due(&mut self, ctx: &mut AppCtx) -> bool {
         if !self.config.application.sleeps_until_due || self.tier() == 0 {
             return false;
@@ -166,9 +168,9 @@ impl ConsumerApp {
         due_us > ctx.now()
     }
 
-    /// Checks the record in hand before its first attempt. If the record is not due yet, its partition is paused. If an
-    /// earlier record with the same key is in retry, the record is sent after it. Returns whether the record is no
-    /// longer in hand.
+    /// Defers the current record before its first attempt, if necessary. If it is not due yet, its partition is paused.
+    /// If an earlier record with the same key is in retry, it is forwarded to the next retry topic. Returns whether the
+    /// record was deferred.
     pub(super) fn sets_aside(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = self.in_hand() else { return false };
         if self.state.failed.is_some() {

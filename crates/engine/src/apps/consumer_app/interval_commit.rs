@@ -6,12 +6,12 @@ use crate::base::{Micros, Offset, PartitionId};
 use crate::local_call::ProducerCall;
 use crate::node::{Alarm, AppCtx, AppTimer};
 
-/// The time of the next commit.
+/// The schedule of the periodic commits of Kafka Streams.
 #[derive(Debug, Clone, Default)]
 pub(super) struct IntervalCommit {
-    /// The intervals count from here: the first poll, or the last commit.
+    /// The start of the commit intervals: the time of the first poll, or of the last commit.
     since_us: Option<Micros>,
-    /// Set while records are processed and not committed.
+    /// The time of the next commit. Set only while there are processed, uncommitted records.
     pub(super) due_us: Option<Micros>,
     /// Whether the commit before a revocation was tried. If it fails, the tasks are given up without it.
     has_tried_before_revoking: bool,
@@ -32,13 +32,13 @@ impl ConsumerApp {
         interval.due_us.get_or_insert(now + length_us - passed_us.unwrap_or(0));
     }
 
-    /// Schedules another attempt after a commit that has failed. An application that closes makes none.
+    /// Schedules another attempt after a failed commit, unless the application is closing.
     pub(super) fn retry_commit(&mut self, now: Micros) {
         let due_us = now + self.consumer.config().retry_backoff_us.max(1);
         self.state.interval.due_us = self.consumer.is_open().then_some(due_us);
     }
 
-    /// Begins a commit if one is due. Returns whether `poll()` may not continue.
+    /// Begins a Kafka Streams commit if one is due. Returns whether `poll()` must stop here.
     #[cold]
     pub(super) fn begins_commit(&mut self, ctx: &mut AppCtx) -> bool {
         self.state.interval.since_us.get_or_insert(ctx.now());
@@ -58,7 +58,7 @@ impl ConsumerApp {
             interval.alarm.arm(due_us, AppTimer::Commit, ctx);
             return false;
         }
-        // The coordinator would refuse it. The end of the rebalance is an input, so this runs again then.
+        // The coordinator would reject the commit. The end of the rebalance is an input, so this runs again then.
         if !is_urgent && self.consumer.is_rebalancing() {
             return false;
         }
@@ -76,7 +76,7 @@ impl ConsumerApp {
         true
     }
 
-    /// The processed offsets of all partitions in which they are not the committed ones.
+    /// Returns the processed offset of each assigned partition where it differs from the committed offset.
     pub(super) fn uncommitted_offsets(&self) -> Vec<(PartitionId, Offset)> {
         let placed = self.consumer.owned().filter(|owned| owned.is_placed);
         let moved = placed.filter(|owned| owned.processed != owned.committed.unwrap_or(0));

@@ -59,7 +59,7 @@ pub struct ConsumerApp {
     config: Arc<ConsumerAppConfig>,
     consumer: Consumer,
     state: AppState,
-    /// Set if it is driven from outside.
+    /// Set if the application is driven from outside, call by call, instead of running its own poll loop.
     by_hand: Option<Box<by_hand::ByHand>>,
     printer: Printer,
 }
@@ -78,7 +78,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Replaces the process, which has ended, with one that is not started yet. What it has printed stays.
+    /// Replaces the dead process with a new one that is not started yet. Only the console output is kept.
     pub(crate) fn killed(&mut self, number: u8, bootstrap: Arc<[BrokerId]>) {
         let consumer = Consumer::new(number, self.consumer.config().clone(), bootstrap);
         *self = Self {
@@ -87,30 +87,30 @@ impl ConsumerApp {
         };
     }
 
-    /// The application's consumer.
     #[must_use]
+    #[allow(missing_docs)] // A plain getter.
     pub fn consumer(&self) -> &Consumer {
         &self.consumer
     }
 
-    /// Sets `client.rack` of its consumer, also for later starts.
+    /// Sets the consumer's `client.rack`, also for later restarts.
     pub(crate) fn set_rack(&mut self, rack: Arc<str>) {
         self.consumer.set_rack(rack);
     }
 
-    /// The application's settings.
     #[must_use]
+    #[allow(missing_docs)] // A plain getter.
     pub fn config(&self) -> &ConsumerAppConfig {
         &self.config
     }
 
-    /// The part of the application that this process belongs to.
+    /// Whether this process reads the main topic, a retry topic or the dead-letter topic.
     #[must_use]
     pub fn role(&self) -> Role {
         self.config.role
     }
 
-    /// Handles one input.
+    /// Handles one input, such as a message, a timer or a command, and then continues the application's thread.
     #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         if self.consumer.is_closed() {
@@ -168,7 +168,8 @@ impl ConsumerApp {
         }
         self.handle_events(ctx);
         if self.consumer.run_background(ctx) {
-            // A record that is sent on counts as stored, but may be committed only when its copy has arrived.
+            // The offset of a forwarded record is already stored, but may be committed only after the retry record or
+            // dead letter is acknowledged.
             if self.state.sending.is_empty() {
                 self.consumer.run_beside_work(ctx);
             }

@@ -12,12 +12,14 @@ pub(super) struct Pace {
     pub(super) processing_us: Option<Micros>,
     /// Whether the application hangs.
     stalled: bool,
-    /// The timer that has expired for the record in hand while the application hangs.
+    /// The number of the processing timer that expired while the application was hanging. The record is finished when
+    /// it resumes.
     done: Option<u32>,
 }
 
 impl ConsumerApp {
-    /// How long the application works on a record. With batches, that includes its part of a full batch's call.
+    /// The processing time per record. With batch processing, it includes the record's share of the fixed cost of a
+    /// full batch.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
         let application = &self.config.application;
@@ -25,7 +27,7 @@ impl ConsumerApp {
         self.record_us() + application.call_us.div_ceil(full_batch.max(1).into())
     }
 
-    /// How long the next call takes, with all of its records.
+    /// The duration of the next call to the downstream service, including all of its records.
     pub(super) fn next_call_us(&self) -> Micros {
         self.config.application.call_us + self.record_us() * self.batch_len() as u64
     }
@@ -50,8 +52,8 @@ impl ConsumerApp {
     }
 
     /// Makes the application hang, or resumes it. It hangs in the middle of the current record, or else of the next
-    /// one, and does not return to `poll()`. Heartbeats continue until `max.poll.interval.ms` has passed (KIP-62).
-    /// Workers hang all together, and their consumer polls on.
+    /// one, and does not return to `poll()`. Heartbeats continue until `max.poll.interval.ms` has passed (KIP-62). With
+    /// workers, all of them hang, and the consumer keeps polling.
     pub(super) fn stall(&mut self, stalled: bool, ctx: &mut AppCtx) {
         if self.state.pace.stalled == stalled {
             return;
@@ -69,8 +71,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Called when the processing time of the record in hand has passed. Returns whether the application hangs, so that
-    /// the record is not finished.
+    /// Handles the end of the current record's processing time. Returns whether the application hangs, in which case
+    /// the record is finished later.
     pub(super) fn hangs(&mut self, number: u32) -> bool {
         let pace = &mut self.state.pace;
         if pace.stalled {

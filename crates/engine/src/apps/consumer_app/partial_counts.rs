@@ -1,8 +1,8 @@
-//! The state of a merge: the latest count of each key, and their totals by subject.
+//! The state of a merge: the latest partial count of each key, and their totals by subject.
 //!
-//! A new count takes the place of the last one of its key, as with `KTable.groupBy().reduce(adder, subtractor)`. So a
-//! count that comes again changes nothing. No window closes here, because the tasks of the count commit at different
-//! times, and their counts of one window come far apart.
+//! A new count replaces the last one of its key, as with `KTable.groupBy().reduce(adder, subtractor)`. So a duplicate
+//! changes nothing. Windows never close here, because the counting tasks commit at different times, and their counts
+//! for one window arrive far apart.
 
 use super::emit::Update;
 use super::store::{Store, Windows};
@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 /// Above this number of counts, a store deletes its oldest windows.
 const MAX_COUNTS: usize = 250_000;
 
-/// The counts that the totals of a store are made of.
+/// The partial counts that add up to the totals in a state store.
 #[derive(Debug, Clone, Default)]
 pub(super) struct PartialCounts {
-    /// By the start of the window and the subject of the count's record.
+    /// The latest partial counts, by window start and by the subject of the record that carried the count.
     latest: BTreeMap<(Timestamp, KeyId), u32>,
     /// The start of the last window that was deleted.
     deleted_to: Option<Timestamp>,
@@ -37,8 +37,8 @@ impl PartialCounts {
 }
 
 impl Store {
-    /// Takes over a count, which is a part of the total of `subject`. Returns the new total, or `None` if the window of
-    /// its timestamp was deleted.
+    /// Merges a partial count into the total of `subject`. Returns the new total, or `None` if the window of its
+    /// timestamp was deleted.
     pub(super) fn merge(
         &mut self,
         subject: KeyId,

@@ -8,13 +8,14 @@ use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
 impl ConsumerApp {
-    /// Seeks back to the record in hand and pauses its partition until `until_us`, as Spring Kafka's containers do
+    /// Seeks back to the current record and pauses its partition until `until_us`, as Spring Kafka's containers do
     /// (`KafkaConsumerBackoffManager`). The records after it are read again.
     pub(super) fn pause_here(&mut self, hand: &InHand, until_us: Micros, why: PauseWhy, ctx: &mut AppCtx) {
         self.pause_at((hand.slot, hand.partition), hand.offset, until_us, why, ctx);
     }
 
-    /// Seeks back to a record of a partition, and pauses that partition. The partition is given with its slot.
+    /// Seeks back to `offset`, and pauses the partition until `until_us`. `slot` is the partition's index in the
+    /// consumer's assignment.
     pub(super) fn pause_at(
         &mut self,
         (slot, partition): (usize, PartitionId),

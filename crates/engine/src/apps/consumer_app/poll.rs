@@ -22,44 +22,46 @@ use std::collections::VecDeque;
 /// The current step of the application's thread.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Phase {
-    /// In `poll()`.
+    /// The thread is in `poll()`.
     Polling,
     /// Processes the records of the last poll.
     #[default]
     Processing,
-    /// Waits until the records that it has sent on are stored (`KafkaProducer.flush`). Only then may it commit.
+    /// The thread waits until its retry records and dead letters are acknowledged (`KafkaProducer.flush`). Only then
+    /// may it commit.
     Flushing,
-    /// In a call of the producer that writes its results.
+    /// The thread is blocked in a call to the producer that writes the results.
     Producing,
-    /// In `commitSync()`.
+    /// The thread is in `commitSync()`.
     Committing,
     /// Waits for a heartbeat between two records.
     Heartbeating,
 }
 
-/// The memory of the process. It holds at most `max.poll.records` records. Dead letters and the records of workers have
-/// bounds of their own.
+/// The in-memory state of the application's process. It holds at most `max.poll.records` records. Dead letters and the
+/// records of workers have bounds of their own.
 #[derive(Debug, Clone, Default)]
 pub(super) struct AppState {
-    /// The step of the thread while it is in no call of the consumer.
+    /// The phase of the thread while it is not inside a consumer call.
     own_phase: Phase,
-    /// The records in hand.
+    /// The polled records that are not processed yet.
     pub(super) work: VecDeque<RecordRange>,
     pub(super) workers: Workers,
-    /// The consumer's assignment, for which the slots of the records in hand hold.
+    /// The version of the consumer's assignment that the slots in `work` refer to.
     pub(super) assignment: u32,
     /// Number of the current timer. Older timers are ignored.
     pub(super) timer: u32,
     /// The partitions of this poll, each with its processed offset at the last commit.
     pub(super) polled: Vec<(PartitionId, Offset)>,
-    /// Number of failed attempts in place at the record in hand, and the time of the first.
+    /// The number of failed in-place attempts at the current record, and the time of the first failure.
     pub(super) failed: Option<(u32, Micros)>,
-    /// Set between a failed attempt and the seek back to its record.
+    /// The thread's wait before an attempt: between a failure and the seek back, or until a retry record is due.
     pub(super) back_off: Option<BackOff>,
-    /// The number of the last `send()`.
+    /// The id of the last `send()`.
     pub(super) last_ticket: u32,
     pub(super) sending: SendingOn,
-    /// At most one for each partition. The consumer may be past the record by now.
+    /// The records whose retry write has failed, at most one for each partition. The consumer may have moved past them
+    /// by now.
     pub(super) failed_retry_writes: Vec<FailedRetryWrite>,
     pub(super) stopped: Stopped,
     pub(super) letters: DeadLetters,
@@ -68,13 +70,13 @@ pub(super) struct AppState {
     pub(super) interval: IntervalCommit,
     pub(super) stores: Vec<Store>,
     pub(super) restoring: Option<Box<Restoring>>,
-    /// The deserializer's cache, by id.
+    /// The deserializer's cache of schemas, by schema id.
     pub(super) schemas: Vec<(u8, Schema)>,
-    /// The topics in which the cache knows an id.
+    /// The pairs of topic and schema id that the deserializer has already looked up.
     pub(super) schema_topics: Vec<(TopicId, u8)>,
-    /// The topic and the id for which the registry's answer is awaited.
+    /// The topic and schema id of the pending request to the schema registry.
     pub(super) awaited_schema: Option<(TopicId, u8)>,
-    /// The end of the pause after a refusal.
+    /// The earliest time of the next `poll()`, after an authorization or authentication error.
     pub(super) next_poll_us: Micros,
 }
 
@@ -98,7 +100,7 @@ impl ConsumerApp {
         });
     }
 
-    /// The current call of the consumer returns, and the thread continues in the application.
+    /// Returns from the current consumer call, so that the thread continues in the application's code.
     pub(super) fn return_from_call(&mut self, ctx: &mut AppCtx) {
         self.state.own_phase = Phase::Processing;
         self.consumer.return_from_call(ctx);
@@ -130,7 +132,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Takes as many records as the workers have room for, and then commits what they have finished.
+    /// Polls as many records as the workers have capacity for, and then commits what they have finished.
     fn poll_for_workers(&mut self, ctx: &mut AppCtx) {
         loop {
             let most = self.max_poll_records().min(self.state.workers.room());
@@ -147,8 +149,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Continues the wait for a heartbeat between two records. Returns whether it lasts. A member that must join again
-    /// commits what it has processed, and drops the other records.
+    /// Continues the wait for a heartbeat between two records. Returns whether the thread is still waiting. A member
+    /// that must rejoin commits what it has processed, and drops the other records.
     pub(super) fn awaits_heartbeat(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(may_continue) = self.consumer.continue_heartbeat(ctx) else {
             return true;
@@ -161,7 +163,8 @@ impl ConsumerApp {
         false
     }
 
-    /// The part of `poll()` before it takes records: the group, the positions and the state stores.
+    /// Runs the first part of `poll()`: group membership, fetch positions and state restores. Returns whether `poll()`
+    /// may return records now.
     fn may_take_records(&mut self, ctx: &mut AppCtx) -> bool {
         if !self.may_poll(ctx) || self.is_kafka_streams() && self.begins_commit(ctx) {
             return false;
@@ -199,7 +202,7 @@ impl ConsumerApp {
         true
     }
 
-    /// `poll()` has thrown a `NoOffsetForPartitionException`. A well-written application then closes its consumer.
+    /// Handles a `NoOffsetForPartitionException` from `poll()`. A well-written application closes its consumer.
     /// Otherwise the member stays, sends heartbeats and reads nothing until `max.poll.interval.ms` has passed.
     fn on_no_offset(&mut self, partition: PartitionId, ctx: &mut AppCtx) {
         if self.by_hand.is_some() {
@@ -248,8 +251,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Called when the records in hand are finished or dropped, or after each record with `CommitStrategy::EachRecord`.
-    /// Starts the commit of the processed offsets, once all records that were sent on are stored.
+    /// Starts the commit of the processed offsets, once all forwarded records are acknowledged. Called when the records
+    /// of the poll are finished or dropped, or after each record with `CommitStrategy::EachRecord`.
     pub(super) fn settle(&mut self) {
         if self.is_kafka_streams() {
             self.consumer.enter_poll();
@@ -268,8 +271,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Drops the records in hand when the application stops. They are not processed after a pending flush or commit,
-    /// either.
+    /// Drops the unprocessed records when the application stops. They are not processed after a pending flush or
+    /// commit, either.
     pub(super) fn stop_processing(&mut self) {
         self.state.work.clear();
         self.state.workers.clear();

@@ -11,20 +11,20 @@ use std::ops::Range;
 /// The options of a console consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Printing {
-    /// `--max-messages`.
+    /// The number of records after which the console consumer exits (`--max-messages`).
     pub most: u64,
-    /// `--partition` and `--offset`: the consumer reads there, and joins no group.
+    /// The partition and start offset from `--partition` and `--offset`. If set, the consumer joins no group.
     pub assigned: Option<(PartitionId, SeekTo)>,
-    /// Whether its group is one of the setup. Only then do its records count in the metrics.
+    /// Whether the console consumer's group is part of the setup. Only then do its records count in the metrics.
     pub is_counted: bool,
 }
 
-/// Consecutive records of a batch.
+/// Consecutive records of one batch that a console consumer has printed.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct PrintedRecords {
     /// Number of records that were printed before these.
     pub before: u64,
-    /// The records' partition.
     pub partition: PartitionId,
     /// The records' batch.
     pub entry: LogEntry,
@@ -32,21 +32,21 @@ pub struct PrintedRecords {
     pub places: Range<usize>,
 }
 
-/// What a console consumer has printed.
+/// The output of a console consumer.
 #[derive(Debug, Clone, Default)]
 pub struct Printer {
-    /// The last [`Printer::MAX_KEPT`] parts, the oldest first.
+    /// The last [`Printer::MAX_KEPT`] ranges of printed records, the oldest first.
     pub last: VecDeque<PrintedRecords>,
-    /// Number of all records.
+    /// The total number of printed records.
     pub count: u64,
-    /// Size of their keys and values.
+    /// The total size of the printed keys and values.
     pub bytes: u64,
-    /// When the first and the last of them came.
+    /// The times at which the first and the last record were printed.
     pub times_us: Option<(Micros, Micros)>,
 }
 
 impl Printer {
-    /// A terminal that looks less often misses records.
+    /// The maximum number of record ranges that are kept. A terminal that falls further behind misses records.
     pub(crate) const MAX_KEPT: usize = 1_000;
 }
 
@@ -68,7 +68,8 @@ impl ConsumerApp {
         }
     }
 
-    /// The tool seeks back to the first record that it has not printed. Here `poll()` returns no further ones.
+    /// Returns how many records remain until `--max-messages`, or `u64::MAX` for other applications. The real tool
+    /// seeks back to the first record that it has not printed; here `poll()` just returns no more.
     #[inline]
     pub(super) fn left_to_print(&self) -> u64 {
         let printing = self.config.printing.as_ref();

@@ -10,7 +10,7 @@ use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppCtx, AppTimer, Bug};
 use crate::trace::{Fact, FatalError};
 
-/// The record in hand.
+/// A polled record that the application is processing, with its partition, offset and headers.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct InHand {
     pub(super) slot: usize,
@@ -24,12 +24,12 @@ pub(super) struct InHand {
 }
 
 impl InHand {
-    /// The first record of a run.
+    /// Returns the first record of a range, or `None` if the batch has no record there.
     pub(super) fn first_of(run: &RecordRange) -> Option<Self> {
         Self::at(run, run.from)
     }
 
-    /// The record with this index in the batch of a run.
+    /// Returns the record at `index` in the batch of a range, or `None` if there is none.
     pub(super) fn at(run: &RecordRange, index: u32) -> Option<Self> {
         let (batch, index) = (&run.entry.batch, index as usize);
         Some(Self {
@@ -43,7 +43,7 @@ impl InHand {
         })
     }
 
-    /// Records a failed attempt, from 1, as the cause of what follows.
+    /// Traces a failed attempt, as the cause of the events that follow. `attempt` starts at 1.
     pub(super) fn record_failure(&self, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         ctx.record_as_cause(Fact::AttemptFailed {
             partition: self.partition,
@@ -55,7 +55,7 @@ impl InHand {
         });
     }
 
-    /// Partition and offset of the record before it was sent on for the first time.
+    /// Returns the record's original partition and offset, from before it was first forwarded to another topic.
     pub(super) fn first_at(&self) -> (PartitionId, Offset) {
         let here = (self.partition, self.offset);
         self.headers.map_or(here, |h| (h.original_partition, h.original_offset))
@@ -63,7 +63,7 @@ impl InHand {
 }
 
 impl ConsumerApp {
-    /// Processes the records in hand, as far as possible without waiting.
+    /// Processes the polled records, as far as possible without waiting.
     pub(super) fn work(&mut self, ctx: &mut AppCtx) {
         while self.phase() == Phase::Processing {
             if self.consumer.stops_for_heartbeat() {
@@ -97,7 +97,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Whether the record in hand is certain to be processed.
+    /// Whether the current record is certain to be processed successfully, which allows the fast path.
     fn is_plain(&self, ctx: &AppCtx) -> bool {
         self.config.role == Role::Main
             && self.state.failed.is_none()
@@ -109,7 +109,7 @@ impl ConsumerApp {
         self.try_in(self.next_call_us(), ctx);
     }
 
-    /// Schedules the next attempt at the record in hand.
+    /// Schedules the next attempt at the current record.
     pub(super) fn try_in(&mut self, after_us: Micros, ctx: &mut AppCtx) {
         self.state.timer += 1;
         ctx.timer_in(after_us, AppTimer::Processed(self.state.timer));
@@ -131,8 +131,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Processes the first record in hand, or its whole run if records take no time. Returns whether the application
-    /// continues immediately.
+    /// Processes the next record or batch, or the whole first range if processing takes no time. Returns whether the
+    /// application continues immediately.
     fn handle_front(&mut self, ctx: &mut AppCtx) -> bool {
         if self.has_batches() {
             return self.attempt_batch(ctx);
@@ -152,7 +152,8 @@ impl ConsumerApp {
         self.survives_record(ctx)
     }
 
-    /// Finishes a processed record, unless the process is to be killed there. Returns whether it lives.
+    /// Finishes a processed record, unless a crash is injected at this point. Returns whether the process is still
+    /// alive.
     pub(super) fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
         let dies = self.dies_after(CallName::Process, ctx);
         if !dies {
@@ -161,7 +162,7 @@ impl ConsumerApp {
         !dies
     }
 
-    /// Removes the record in hand, and returns it as a run of its own.
+    /// Removes the current record from the unprocessed ones, and returns it as a range of one record.
     pub(super) fn take_one(&mut self) -> Option<RecordRange> {
         let run = self.state.work.front_mut()?;
         let record = RecordRange {
@@ -176,7 +177,7 @@ impl ConsumerApp {
         Some(record)
     }
 
-    /// The record in hand.
+    /// Returns the first unprocessed record of the poll, or `None` if all are done.
     pub(super) fn in_hand(&self) -> Option<InHand> {
         InHand::first_of(self.state.work.front()?)
     }
@@ -188,7 +189,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Tries to process the record in hand. Returns whether the application continues immediately.
+    /// Tries to process the current record. Returns whether the application continues immediately.
     fn attempt(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = self.in_hand() else { return true };
         let outcome = match self.deserialize(hand.partition.topic, &hand.record, ctx) {
@@ -227,7 +228,7 @@ impl ConsumerApp {
         }
     }
 
-    /// The record kills the process.
+    /// Crashes the process because of a poison pill, and traces that record as the cause.
     pub(super) fn die_of(&mut self, hand: &InHand, ctx: &mut AppCtx) {
         ctx.record_as_cause(Fact::ApplicationCrashed {
             partition: hand.partition,
@@ -239,7 +240,7 @@ impl ConsumerApp {
         self.die(ctx);
     }
 
-    /// Marks each record of the run as processed. Hot path: this runs up to a million times, so nothing else belongs
+    /// Marks each record of the range as processed. Hot path: this runs up to a million times, so nothing else belongs
     /// here.
     pub(super) fn process(&mut self, run: &RecordRange, ctx: &mut AppCtx) {
         let partition = run.partition;

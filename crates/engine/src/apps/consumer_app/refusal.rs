@@ -1,4 +1,4 @@
-//! What the application does when a call throws, because its user is not authorized or cannot authenticate.
+//! Handles authorization and authentication errors that a consumer call throws.
 
 use super::ConsumerApp;
 use crate::base::{ErrorCode, Micros};
@@ -6,11 +6,12 @@ use crate::local_call::Exception;
 use crate::node::{AppCtx, ClientTimer};
 use crate::trace::FatalError;
 
-/// How long the application waits after such an exception, before it polls again.
+/// How long the application waits after an authorization or authentication error before it polls again.
 const PAUSE_US: Micros = 100_000;
 
 impl ConsumerApp {
-    /// The start of `poll()`. Returns `false` if it throws, and during the pause after that.
+    /// Checks for an authorization or authentication error at the start of `poll()`. Returns `false` if `poll()`
+    /// throws, and during the backoff after that.
     #[inline]
     pub(super) fn may_poll(&mut self, ctx: &mut AppCtx) -> bool {
         let is_due = |app: &Self, now| app.state.next_poll_us <= now || !app.consumer.is_open();
@@ -23,7 +24,8 @@ impl ConsumerApp {
         is_due(self, ctx.now())
     }
 
-    /// Catches the exception of the consumer. Kafka Streams and the console consumer end, and the others try again.
+    /// Catches an authorization or authentication error of the consumer. Kafka Streams and the console consumer exit,
+    /// and other applications retry.
     #[cold]
     pub(super) fn catch_refusal(&mut self, ctx: &mut AppCtx) {
         let Some(error) = self.consumer.throw(ctx) else { return };
@@ -37,7 +39,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Delays the next `poll()`, if the error is a refusal.
+    /// Delays the next `poll()` if `error` is an authorization or authentication error.
     pub(super) fn pause_after(&mut self, error: ErrorCode, ctx: &mut AppCtx) {
         if error.is_refusal() {
             self.state.next_poll_us = ctx.now() + PAUSE_US;

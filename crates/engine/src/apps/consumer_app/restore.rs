@@ -14,7 +14,7 @@ use crate::wire::Message;
 /// The restore consumer's `max.partition.fetch.bytes`. It is small, so that the page can show the progress.
 const FETCH_BYTES: u32 = 4_096;
 
-/// A restore that is under way.
+/// A state restore that is in progress.
 #[derive(Debug, Clone)]
 pub(super) struct Restoring {
     reader: Reader,
@@ -23,7 +23,8 @@ pub(super) struct Restoring {
 }
 
 impl ConsumerApp {
-    /// Gives each partition its store. Returns whether the application has to wait for one.
+    /// Creates and restores the state store of each assigned partition. Returns whether the application must not
+    /// process records yet.
     #[cold]
     pub(super) fn restores(&mut self, ctx: &mut AppCtx) -> bool {
         let config = self.config.clone();
@@ -110,7 +111,8 @@ impl ConsumerApp {
         false
     }
 
-    /// Applies the records of a response. The application is busy with them for a while.
+    /// Applies a response of the restore consumer to the state stores. The application is then busy for `restore.ms`
+    /// per record.
     #[inline(never)]
     pub(super) fn on_restored(&mut self, from: BrokerId, message: Message, ctx: &AppCtx) {
         let Some(restoring) = &mut self.state.restoring else {
@@ -149,7 +151,8 @@ impl ConsumerApp {
                 }
                 (.., Some(key)) => {
                     let update = store.set_count(key, (read.timestamp, read.record.sequence), windows);
-                    // Kafka Streams has a second changelog for the buffer of `suppress`. Both tell the same here.
+                    // Kafka Streams has a second changelog for the buffer of `suppress`. Here both would hold the same
+                    // information.
                     if stream.emit != Emit::Updates {
                         store.unwritten.restore(update, windows);
                     }
@@ -158,9 +161,10 @@ impl ConsumerApp {
         }
     }
 
-    /// Kafka Streams throws if a repartition topic or a changelog has the wrong number of partitions
-    /// (`InternalTopicManager`). It checks the topics of a join (`CopartitionedTopicsEnforcer`) only if it has a
-    /// repartition topic somewhere, or with the new protocol. Its documentation says otherwise, but 4.4.0 did so.
+    /// Closes the application, and returns `true`, if its topics have mismatched partition counts. Kafka Streams throws
+    /// for a repartition topic or a changelog (`InternalTopicManager`). It checks the topics of a join
+    /// (`CopartitionedTopicsEnforcer`) only if it has a repartition topic somewhere, or with the new protocol. Its
+    /// documentation says otherwise, but 4.4.0 did so.
     fn refuses_topics(&mut self, ctx: &mut AppCtx) -> bool {
         let (application, consumer) = (&self.config.application, self.consumer.config());
         let stream = &application.stream;
@@ -195,7 +199,8 @@ impl ConsumerApp {
         refusal.is_some()
     }
 
-    /// The offsets that a restore has read, and those that it has to read, as far as they are known.
+    /// Returns how many offsets the state restore has read, and the total that it has to read as far as known. `None`
+    /// if no restore is running.
     #[must_use]
     pub fn restore_progress(&self) -> Option<(u64, u64)> {
         let cursors = self.state.restoring.as_ref()?.reader.cursors.iter();

@@ -1,4 +1,4 @@
-//! The way of a result to each topic of `output.topic`: its partition there, and the name of its source.
+//! Routes a result to each topic of `output.topic`: chooses its partition there, and the name of its source.
 
 use super::ConsumerApp;
 use crate::base::murmur2::to_positive;
@@ -11,15 +11,16 @@ use std::sync::Arc;
 /// A topic that an application writes its results to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Output {
-    /// For each topic of `group.topics`: the name that tells its results apart from the other records of the output.
-    /// `None` if there are no others.
+    /// For each topic of `group.topics`, the source name that distinguishes its results from other records in the
+    /// output topic. `None` if there are no others.
     pub sources: Vec<Option<Arc<str>>>,
-    /// If a merge reads the output: the number of the application's tasks at the start.
+    /// The application's initial number of tasks, if a merge reads the output topic.
     pub merged_tasks: Option<u16>,
 }
 
 impl Output {
-    /// The partition and the source of a result. `usual` is its partition if nothing else needs to be considered.
+    /// Returns the partitioning and the source name of a result. `usual` is the default partitioning, used if no
+    /// special case applies.
     fn route(
         &self,
         (input, usual): (usize, Partitioning),
@@ -28,7 +29,8 @@ impl Output {
     ) -> (Partitioning, Option<Arc<str>>) {
         let source = self.sources.get(input).cloned().flatten();
         match (self.merged_tasks, usual) {
-            // The topic stands for the repartition topic of `KTable.groupBy`, so all counts of a subject meet.
+            // The topic acts as the repartition topic of `KTable.groupBy`, so all counts of a subject go to the same
+            // partition.
             (Some(tasks), Partitioning::Index(task)) => {
                 // Another partitioner, or more partitions, bring a key to a second task. Its count there is one more
                 // part of the total.
@@ -48,7 +50,7 @@ impl Output {
 }
 
 impl ConsumerApp {
-    /// Sends a result to each output topic. It comes from that partition of the input.
+    /// Sends a result to each output topic. `from` is the input partition that the result comes from.
     pub(super) fn send_result(
         &mut self,
         (from, usual): (PartitionId, Partitioning),
@@ -63,7 +65,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Sends a record to the topic at that index among those that the application writes.
+    /// Sends a record to the topic at `index` in `written_topics`.
     pub(super) fn send_to(
         &mut self,
         index: usize,
@@ -85,7 +87,7 @@ impl ConsumerApp {
         ctx.hand_over(relay, LocalCall::Send(Box::new(result)));
     }
 
-    /// A number for the next `send()`, of a result or of a copy.
+    /// Returns a new id for the next `send()` of a result, a retry record or a dead letter.
     pub(super) fn next_ticket(&mut self) -> u32 {
         self.state.last_ticket = self.state.last_ticket.wrapping_add(1);
         self.state.last_ticket

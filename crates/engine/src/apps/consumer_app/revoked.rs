@@ -1,11 +1,11 @@
-//! Records in hand whose partition a rebalance has taken away. That happens with workers, and with a library whose
-//! rebalance does not wait for the work. The application processes such a record, but cannot commit it.
+//! Handles polled records whose partition a rebalance has revoked. That happens with workers, and with a client library
+//! that rebalances without waiting for processing. The application processes such a record, but cannot commit it.
 
 use super::ConsumerApp;
 use crate::client::consumer::RecordRange;
 
 impl ConsumerApp {
-    /// Finds the partitions of the records in hand again, if the assignment may have changed.
+    /// Looks up the slots of the unprocessed records again, if the assignment may have changed.
     #[inline]
     pub(super) fn follow_assignment(&mut self) {
         if self.state.assignment != self.consumer.assignment() {
@@ -24,7 +24,7 @@ impl ConsumerApp {
         if !consumer.config().rebalance_waits_for_work {
             state.polled.retain(|(partition, _)| slot(*partition).is_some());
         }
-        // An automatic commit has passed them already, so only these workers will ever see them.
+        // If auto-commit has already committed unfinished records, keep them: only these workers will ever see them.
         if !consumer.config().commits_unfinished() {
             state.workers.keep_only(|partition| slot(partition).is_some());
         }

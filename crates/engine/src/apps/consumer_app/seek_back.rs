@@ -15,16 +15,17 @@ use crate::trace::Fact;
 /// A wait of the thread before the next attempt at a failed record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BackOff {
-    /// The thread will sleep that long after its commit.
+    /// The thread will sleep for this long after its commit.
     Due(Micros),
-    /// The thread sleeps.
+    /// The thread sleeps, and seeks back to the failed record afterwards.
     Sleeping,
     /// The thread sleeps until a record of a retry topic is due.
     UntilDue,
 }
 
 impl ConsumerApp {
-    /// Handles a failed attempt.
+    /// Handles a failed attempt as Spring does: schedules the backoff before the seek back, or gives the record up if
+    /// no attempt is left.
     pub(super) fn back_off(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         let delay_us = self.config.application.delay_after(attempt);
         let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
@@ -53,7 +54,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Drops the records in hand, and moves each of their partitions back to the first one.
+    /// Drops the unprocessed records of the poll, and seeks each of their partitions back to its first unprocessed
+    /// record.
     pub(super) fn seek_back(&mut self, ctx: &mut AppCtx) {
         if self.state.back_off.take().is_some() && self.config.application.repeats_poll() {
             // The partitions are back at the start of the poll already.

@@ -1,9 +1,10 @@
-//! Records that the application sends on with the producer in its process: to a retry topic, to the dead letters, or
-//! back to their topic.
+//! Forwards records with the producer in the consumer's process: to a retry topic, to the dead-letter topic, or back to
+//! their original topic.
 //!
 //! The offset of such a record is committed only after the record is stored at its destination. After a crash between
 //! the two steps the record is sent again. This is at-least-once delivery, as always in Kafka when two topics are
-//! written without a transaction. With `exactly_once_v2`, the copy and the offset are in the transaction of the poll.
+//! written without a transaction. With `exactly_once_v2`, the forwarded record and the offset are in the transaction of
+//! the poll.
 
 use super::poll::Phase;
 use super::processing::InHand;
@@ -16,12 +17,12 @@ use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppCtx, Bug};
 use crate::trace::Fact;
 
-/// Records that were handed to the relay and are not stored yet. At most those of one poll, or the dead letters in
-/// hand.
+/// The forwarded records that the producer has not acknowledged yet. These are at most the records of one poll, or the
+/// held dead letters.
 #[derive(Debug, Clone, Default)]
 pub(super) struct SendingOn {
     under_way: Vec<UnderWay>,
-    /// Whether commits do not wait for the relay, with `retry.commit=before-ack` or as a deliberate bug
+    /// Whether commits skip the wait for the producer, with `retry.commit=before-ack` or as an injected bug
     /// ([`Bug::CommittedBeforeStored`]).
     is_not_awaited: bool,
 }
@@ -31,7 +32,7 @@ struct UnderWay {
     from: PartitionId,
     offset: Offset,
     leader_epoch: LeaderEpoch,
-    /// When `send()` was last called for it.
+    /// The time of the last `send()` of the record.
     sent_us: Micros,
     relayed: RelayedRecord,
 }
@@ -41,17 +42,17 @@ impl SendingOn {
         self.under_way.is_empty() || self.is_not_awaited
     }
 
-    /// Whether that `send()` was one of a copy that is on its way.
+    /// Whether `ticket` identifies the `send()` of a forwarded record that is still in flight.
     pub(super) fn awaits(&self, ticket: u32) -> bool {
         self.under_way.iter().any(|sent| sent.relayed.ticket == ticket)
     }
 
-    /// Forgets the copies, because their records are read again.
+    /// Forgets the forwarded records in flight, because their originals will be read again.
     pub(super) fn clear(&mut self) {
         self.under_way.clear();
     }
 
-    /// Whether the copy of that record is on its way.
+    /// Whether the record at `offset` was forwarded and is not acknowledged yet.
     pub(super) fn has(&self, partition: PartitionId, offset: Offset) -> bool {
         let mut sent = self.under_way.iter();
         sent.any(|sent| (sent.from, sent.offset) == (partition, offset))
@@ -59,7 +60,8 @@ impl SendingOn {
 }
 
 impl ConsumerApp {
-    /// Sends the record in hand on after `attempt` failed attempts, and continues with the next record.
+    /// Forwards the current record to `to` with retry headers, after `attempt` failed attempts, and continues with the
+    /// next record.
     pub(super) fn send_on(
         &mut self,
         hand: &InHand,
@@ -93,15 +95,16 @@ impl ConsumerApp {
         }
         self.hand_to_relay(hand, to, headers, ctx);
         self.pass(hand);
-        // In a transaction, a copy that is refused takes the later records with it.
+        // In a transaction, a rejected retry record aborts the later records with it.
         let may_be_overtaken = self.phase() == Phase::Processing && !self.config.application.has_transactions();
         if may_be_overtaken && self.may_be_too_large(hand, headers, ctx) {
             self.settle();
         }
     }
 
-    /// Whether the copy is above a limit for its size. Spring waits for each copy before it takes the next record. Here
-    /// the application waits for these copies, because no later record may overtake one that is refused.
+    /// Whether the retry record or dead letter may exceed a size limit. Spring waits for each such send before it takes
+    /// the next record. Here the application waits only for the large ones, because no later record may overtake one
+    /// that is rejected.
     fn may_be_too_large(&self, hand: &InHand, headers: RetryHeaders, ctx: &AppCtx) -> bool {
         let key_bytes = hand.record.key.map(|key| ctx.dictionary().key_bytes(key));
         let header_bytes = headers.sized(&self.config.original_topic).bytes;
@@ -109,7 +112,7 @@ impl ConsumerApp {
         u64::from(bytes) > self.config.lowest_retry_record_limit
     }
 
-    /// Calls `send()` of the producer in this process.
+    /// Sends the record to `to` with the producer in this process, and tracks it until it is acknowledged.
     pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut AppCtx) {
         let ticket = self.next_ticket();
         let commits_before_ack = self.commits_before_ack();
@@ -166,7 +169,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Handles the callback of a `send()`.
+    /// Handles the producer's callback for a forwarded record.
     pub(super) fn on_sent_on(
         &mut self,
         ticket: u32,
@@ -209,13 +212,13 @@ impl ConsumerApp {
             .send_on(done.from, (done.leader_epoch, done.offset), &done.relayed.record);
     }
 
-    /// Sends the copy again if that may help. Otherwise the partition stops at the record. A transaction fails
-    /// as it does with a result.
+    /// Resends a forwarded record if that may help. Otherwise the record blocks its partition. In a transaction, the
+    /// error is handled like a failed write of a result.
     fn on_retry_write_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
         let (error, has_transactions) = (exception.code(), self.config.application.has_transactions());
         let sent = self.state.sending.under_way[index].clone();
         let (to, record) = (sent.relayed.to, sent.relayed.record);
-        // A send that fails at once would fail at once again. Spring's handler never sends a copy again.
+        // A send that fails at once would fail at once again. Spring's handler never resends a dead letter.
         let is_resent = sent.sent_us < ctx.now()
             && !has_transactions
             && !self.commits_before_ack()

@@ -3,15 +3,16 @@
 use crate::base::{Offset, PartitionId};
 use crate::log::FailureWhy;
 
-/// For each blocked partition: the offset of the failing record, the number of failed attempts, and the last failure.
-/// At most one entry for each partition. Entries outlast a rebalance.
+/// The records that block a partition, each with its offset, number of failed attempts and last failure. There is at
+/// most one for each partition. Entries outlast a rebalance.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Stopped {
     at: Vec<(PartitionId, Offset, u32, FailureWhy)>,
 }
 
 impl Stopped {
-    /// The number of failed attempts at that record, and the last failure.
+    /// Returns the number of failed attempts at a record and the last failure, or `None` if the record does not block
+    /// its partition.
     pub(super) fn attempts(&self, partition: PartitionId, offset: Offset) -> Option<(u32, FailureWhy)> {
         let found = self.at.iter().find(|(p, o, ..)| (*p, *o) == (partition, offset));
         found.map(|(.., attempts, why)| (*attempts, *why))
@@ -22,7 +23,7 @@ impl Stopped {
         self.at.push((partition, offset, attempts, why));
     }
 
-    /// Forgets the partition's record, because it was processed or given up.
+    /// Forgets the record that blocked the partition, because it was processed or given up.
     pub(super) fn passed(&mut self, partition: PartitionId) {
         self.at.retain(|(p, ..)| *p != partition);
     }

@@ -7,11 +7,10 @@ use crate::base::{KeyId, PartitionId};
 use crate::log::{Timestamp, timestamp_from_millis};
 use std::collections::BTreeMap;
 
-/// The most windows of a store. Older ones are deleted.
+/// The maximum number of windows that a store keeps. Older ones are deleted.
 const MAX_WINDOWS: i64 = 64;
 
-/// Windows of one size that follow each other, from 1970 on (`TimeWindows`). With a size of 0 there is one without an
-/// end.
+/// Tumbling windows, aligned to the Unix epoch (`TimeWindows`). A size of 0 means a single window without an end.
 #[derive(Debug, Clone, Copy)]
 pub struct Windows {
     size_us: i64,
@@ -19,7 +18,7 @@ pub struct Windows {
 }
 
 impl Windows {
-    /// The windows of that application.
+    /// Creates the windows from `window.size.ms` and `window.grace.ms`.
     #[must_use]
     pub fn new(config: &StreamConfig) -> Self {
         Self {
@@ -28,7 +27,7 @@ impl Windows {
         }
     }
 
-    /// The start of the window that a time is in.
+    /// Returns the start of the window that contains `time`, or 0 without windows.
     #[must_use]
     pub fn start_of(self, time: Timestamp) -> Timestamp {
         let since_1970 = time - timestamp_from_millis(0);
@@ -49,30 +48,30 @@ impl Windows {
         self.size_us > 0 && self.closes_at(start) <= stream_time
     }
 
-    /// Whether a store of Kafka Streams has forgotten a window. By default it keeps them for their size and their grace
-    /// period, counted from the start of its newest one.
+    /// Whether a Kafka Streams store has dropped the window that begins at `start`. The default retention is the window
+    /// size plus the grace period, counted from the start of the newest window.
     pub(super) fn is_expired(self, start: Timestamp, newest_start: Timestamp) -> bool {
         self.is_closed(start, newest_start)
     }
 }
 
-/// Counts by window and key. A table has a count for each row.
+/// The state store of one partition, with counts by window and key. The table of a join has one entry for each row.
 #[derive(Debug, Clone)]
 pub struct Store {
-    /// The partition whose records it is made of. A count of several topics has one store for each number.
+    /// The input partition of the store. A count over several topics has one store for each partition number.
     pub partition: PartitionId,
-    /// The round in which the consumer has got the partition.
+    /// The version of the consumer's assignment in which it got the partition.
     pub(super) since: u32,
-    /// By the start of the window and the key. Without windows, the start is 0.
+    /// The counts, by window start and key. Without windows, the start is 0.
     pub counts: BTreeMap<(Timestamp, KeyId), u32>,
     /// The sum of the counts in windows that were deleted.
     expired: u64,
-    /// The latest timestamp so far. Only this closes windows, and no clock.
+    /// The latest record timestamp so far. Only this closes windows, never wall-clock time.
     pub stream_time: Timestamp,
-    /// Whether it is complete, so that new records may be added.
+    /// Whether the state restore is complete, so that new records may be added.
     pub is_restored: bool,
     pub(super) unwritten: Unwritten,
-    /// With a merge: what the counts are made of.
+    /// The partial counts that add up to `counts`, if the operation is a merge.
     pub(super) partials: PartialCounts,
 }
 
@@ -106,7 +105,7 @@ impl Store {
         })
     }
 
-    /// Takes over a record of the changelog, and returns the change that it stands for.
+    /// Sets a count from a changelog record, and returns it as an update.
     pub(super) fn set_count(&mut self, key: KeyId, (timestamp, count): (Timestamp, u32), windows: Windows) -> Update {
         let window = self.advance(timestamp, windows);
         self.counts.insert((window, key), count);
@@ -118,7 +117,7 @@ impl Store {
         }
     }
 
-    /// Moves the stream time. Returns the start of the timestamp's window.
+    /// Advances the stream time, and deletes the windows that are too old. Returns the start of the timestamp's window.
     fn advance(&mut self, timestamp: Timestamp, windows: Windows) -> Timestamp {
         self.stream_time = self.stream_time.max(timestamp);
         let long_ago = self.stream_time - MAX_WINDOWS * windows.size_us;
@@ -126,8 +125,8 @@ impl Store {
         windows.start_of(timestamp)
     }
 
-    /// Ends a restore as Kafka Streams does. The stream time is a field of the processor, and no part of the state. So
-    /// the next record sets it, even if that is late (`AbstractKStreamTimeWindowAggregateProcessor`).
+    /// Resets the stream time at the end of a restore, as Kafka Streams does: there it is a field of the processor, not
+    /// part of the state. So the next record sets it, even a late one (`AbstractKStreamTimeWindowAggregateProcessor`).
     pub(super) fn forget_stream_time(&mut self, windows: Windows) {
         if let Some(&(newest, _)) = self.counts.keys().next_back() {
             self.delete_windows(|start| windows.is_expired(start, newest));
@@ -147,7 +146,8 @@ impl Store {
         self.unwritten.cached()
     }
 
-    /// The counts of a subject in all windows together, or those of all subjects, also in deleted windows.
+    /// Returns the sum of a subject's counts over all windows in the store. For `None`, returns the sum over all
+    /// subjects, including deleted windows.
     pub fn total(&self, subject: Option<KeyId>) -> u64 {
         let asked = self
             .counts

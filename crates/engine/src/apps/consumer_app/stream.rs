@@ -11,7 +11,7 @@ use crate::log::{Record, Timestamp};
 use crate::node::AppCtx;
 use crate::trace::Fact;
 
-/// The size of a count.
+/// The size of the value of a record that carries a count.
 const COUNT_BYTES: u32 = 8;
 
 impl ConsumerApp {
@@ -42,7 +42,8 @@ impl ConsumerApp {
         self.send_result((from, Partitioning::ByKey), record, Some(timestamp), ctx);
     }
 
-    /// What a record is counted or looked up by. Kafka Streams takes its key, and an application by hand its subject.
+    /// Returns the key by which a record is counted or looked up. Kafka Streams uses the record's key, if it has one; a
+    /// hand-written application uses its subject.
     pub(super) fn key_of(&self, record: &Record, ctx: &AppCtx) -> Option<KeyId> {
         if self.is_kafka_streams() {
             record.key
@@ -51,8 +52,8 @@ impl ConsumerApp {
         }
     }
 
-    /// The key of a record of the stream. `None` if Kafka Streams drops it: without a key, or without a value unless it
-    /// is counted in windows.
+    /// Returns the key of a stream record, or `None` if Kafka Streams drops the record. It drops records without a key,
+    /// and those without a value except in a windowed count.
     pub(super) fn key_in_stream(&self, record: &Record, ctx: &AppCtx) -> Option<KeyId> {
         let stream = &self.config.application.stream;
         let has_windows = stream.operation == Operation::Count && stream.window_us > 0;
@@ -141,7 +142,7 @@ impl ConsumerApp {
     }
 
     fn write_counts(&mut self, from: PartitionId, updates: &[Update], ctx: &mut AppCtx) {
-        // The timestamp tells the window. Kafka Streams has that in the key, too.
+        // The timestamp identifies the window. Kafka Streams also has the window in the key.
         let has_timestamps = self.is_kafka_streams() || self.config.application.stream.window_us > 0;
         for update in updates {
             self.send_result(
@@ -153,8 +154,8 @@ impl ConsumerApp {
         }
     }
 
-    /// A task of Kafka Streams knows only the rows of its own partition, even if its process has the others. A record
-    /// that has a row is a result, as in an inner join.
+    /// Updates the table with a table record, or looks up a stream record and emits it if it has a row (an inner join).
+    /// A Kafka Streams task sees only the rows of its own partition, even if its process has the others.
     fn join(&mut self, partition: PartitionId, record: &Record, timestamp: Timestamp, ctx: &mut AppCtx) {
         let table = self.state.stores.iter().position(|store| store.partition == partition);
         let key = if table.is_some() {
@@ -190,7 +191,7 @@ impl ConsumerApp {
     }
 }
 
-/// The record of a count. Its sequence number is the count.
+/// Creates the record that carries a count. Its sequence number is the count.
 fn record_of(update: &Update) -> Record {
     Record {
         key: Some(update.key),
@@ -209,7 +210,7 @@ fn drop_incomplete(record: &Record, ctx: &mut AppCtx) {
 }
 
 impl super::Store {
-    /// Takes over a record of a table. A tombstone deletes the row.
+    /// Applies a record of the table's topic to the store. A tombstone deletes the row.
     pub(super) fn set_row(&mut self, key: KeyId, record: &Record) {
         if record.is_tombstone() {
             self.counts.remove(&(0, key));

@@ -1,5 +1,5 @@
-//! What Kafka Streams does when its code throws for a record. By default it ends. With `failure.policy=skip` it
-//! continues.
+//! Handles an exception that the code of a Kafka Streams application throws for a record. By default the application
+//! shuts down. With `failure.policy=skip` it continues.
 
 use super::ConsumerApp;
 use super::processing::InHand;
@@ -14,7 +14,7 @@ impl ConsumerApp {
         self.send_stream_dead_letter(hand, ctx);
         self.state.work.clear();
         if self.guarantee().is_some() {
-            // The commit that this makes due only waits for the producer, or aborts the transaction.
+            // These flags force a commit that only waits for the producer, or aborts the transaction.
             (self.state.transform.has_failed, self.state.transform.gives_up) = (true, true);
         } else {
             self.state.interval.due_us = None;
@@ -22,7 +22,8 @@ impl ConsumerApp {
         }
     }
 
-    /// The producer of the results writes the dead letter. So it is aborted together with them.
+    /// Sends a failed record to the dead-letter topic of Kafka Streams, if there is one. The producer of the results
+    /// writes it, so it is aborted together with them.
     pub(super) fn send_stream_dead_letter(&mut self, hand: &InHand, ctx: &mut AppCtx) {
         if self.is_kafka_streams() && !self.config.application.stream.dead_letter_topic.is_empty() {
             let after_outputs = self.config.outputs.len();

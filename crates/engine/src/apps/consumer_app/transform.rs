@@ -15,7 +15,7 @@ use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};
 use crate::wire::OffsetCommitRequest;
 
-/// The state of the application between the calls of one poll.
+/// The state of a consume-transform-produce loop between the producer calls of one poll.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Transform {
     /// The next call, which the thread makes as soon as it runs.
@@ -24,7 +24,7 @@ pub(super) struct Transform {
     pub(super) has_failed: bool,
     /// Whether a transaction has begun. With Kafka Streams, it spans several polls.
     is_in_transaction: bool,
-    /// Whether the application ends after this poll.
+    /// Whether the application shuts down after this poll.
     pub(super) gives_up: bool,
     /// The rows of the outbox that are being published.
     publishing: Vec<(PartitionId, Record)>,
@@ -35,14 +35,15 @@ pub(super) struct Transform {
 }
 
 impl ConsumerApp {
-    /// The guarantee, if the application writes results.
+    /// Returns `processing.guarantee`, or `None` if the application has no output topic.
     #[inline]
     pub(super) fn guarantee(&self) -> Option<Guarantee> {
         let application = &self.config.application;
         application.has_output().then_some(application.guarantee)
     }
 
-    /// The application starts: with transactions, it polls only after `initTransactions()` has returned.
+    /// Calls `initTransactions()` at the start, if the application uses exactly-once. The application polls only after
+    /// that call has returned.
     pub(super) fn start_transform(&mut self, ctx: &AppCtx) {
         if self.guarantee() == Some(Guarantee::ExactlyOnce) {
             self.consumer.reset_poll_timer(ctx.now());
@@ -50,7 +51,8 @@ impl ConsumerApp {
         }
     }
 
-    /// `poll()` has returned records. Returns whether the application may process them at once.
+    /// Begins a transaction after `poll()` has returned records, if one is needed. Returns whether the application may
+    /// process them at once.
     pub(super) fn begin_transform(&mut self, ctx: &mut AppCtx) -> bool {
         if self.dies_after(CallName::Poll, ctx) {
             return false;
@@ -78,8 +80,9 @@ impl ConsumerApp {
         }
     }
 
-    /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries
-    /// again. Kafka Streams also ends for a missing right, whatever its exception handler says.
+    /// Handles a failed write of a result. If the topic can never accept the record, the application shuts down, as in
+    /// Kafka Streams; after other errors it retries. Kafka Streams also shuts down for a missing permission, whatever
+    /// its exception handler says.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
         self.pause_after(exception.code(), ctx);
         let is_refused = exception.code().is_refusal() && self.is_kafka_streams();
@@ -103,7 +106,7 @@ impl ConsumerApp {
         self.state.transform.next = Some(call);
     }
 
-    /// Makes the call that is due.
+    /// Makes the scheduled producer call, if there is one. With an outbox, a flush first publishes the pending rows.
     pub(super) fn call_producer(&mut self, ctx: &mut AppCtx) {
         let Some(call) = self.state.transform.next.take() else {
             return;
@@ -120,7 +123,7 @@ impl ConsumerApp {
         ctx.hand_over(relay, LocalCall::Call(call));
     }
 
-    /// Continues after a call of the producer.
+    /// Continues the application after a producer call has returned or thrown.
     #[inline(never)]
     pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut AppCtx) {
         if let Err(thrown) = result {
@@ -133,7 +136,7 @@ impl ConsumerApp {
         }
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {
-                // A pause, or two instances with one id would fence each other without end.
+                // Without this backoff, two instances with the same transactional id would fence each other endlessly.
                 ProducerCall::Reopen => ctx.timer_in(self.consumer.config().retry_backoff_max_us, AppTimer::Reopen),
                 remedy => self.call_next(remedy),
             },
@@ -172,7 +175,7 @@ impl ConsumerApp {
                 })));
             }
             _ if has_failed => self.return_to_committed(),
-            // A copy has failed during the flush, and is sent again.
+            // A retry record or dead letter has failed during the flush, and is being resent.
             _ if !self.state.sending.is_empty() => {
                 ctx.downstream.outbox.delete(&published);
                 self.call_next(ProducerCall::Flush);
@@ -184,7 +187,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Reads again from the committed offsets, because the results since then do not count.
+    /// Seeks back to the committed offsets and drops the state, because the results since then do not count.
     fn return_to_committed(&mut self) {
         self.state.work.clear();
         (self.state.transform.has_failed, self.state.transform.is_in_transaction) = (false, false);
@@ -198,7 +201,7 @@ impl ConsumerApp {
         }
     }
 
-    /// Kills the process if a person has asked for that after this call. Returns whether it has.
+    /// Kills the process if a user has requested a crash after `call`. Returns whether the process was killed.
     #[inline]
     pub(super) fn dies_after(&mut self, call: CallName, ctx: &mut AppCtx) -> bool {
         let dies = self.state.transform.dies_after == Some(call);

@@ -1,7 +1,7 @@
-//! Workers behind one consumer. Its thread only polls, hands out the records and commits, so no record holds up
-//! `poll()`.
+//! Worker threads behind one consumer. The consumer's thread only polls, dispatches the records and commits, so no
+//! record holds up `poll()`.
 //!
-//! Records end in any order, but a partition has only one committed offset. So the application commits the *finished
+//! Records finish in any order, but a partition has only one committed offset. So the application commits the *finished
 //! prefix*: all records before the first one that is not finished. `enable.auto.commit` knows nothing of the workers,
 //! and commits all that was polled.
 
@@ -15,10 +15,10 @@ use crate::node::{Alarm, AppCtx, AppTimer};
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// The least wait between two attempts. It keeps a run from spinning.
+/// The minimum wait between two attempts, which keeps a run from spinning.
 const MIN_WAIT_US: Micros = 1_000;
 
-/// The records that the workers have, in the order of the polls.
+/// The records that were handed to the worker threads, in the order in which they were polled.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Workers {
     tasks: VecDeque<Task>,
@@ -30,17 +30,18 @@ struct Task {
     /// The task's record, as a range of length one. A finished task also stands for the finished ones right before it,
     /// which begin at `follows`.
     run: RecordRange,
-    /// What the record must not overtake.
+    /// The partition or key within which the record must stay in order.
     lane: Lane,
     state: TaskState,
-    /// The worker that has it, from 0.
+    /// The index of the worker that processes the record.
     worker: u8,
     failed_attempts: u32,
-    /// The poll that has returned it.
+    /// The event of the poll that returned the record.
     cause: EventId,
 }
 
-/// The records of a partition, or of one key in it. `None` for a record that needs no order.
+/// The scope within which records stay in order: a partition, or one key in it. `None` for a record that needs no
+/// order.
 type Lane = Option<(PartitionId, Option<KeyId>)>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,24 +49,24 @@ enum TaskState {
     Waiting,
     /// The attempt ends at this time.
     Working(Micros),
-    /// The worker waits until its retry or dead letter is stored.
+    /// The worker waits until its retry record or dead letter is acknowledged.
     SendingOn,
     /// The record stays until all records before it are finished, too.
     Finished,
 }
 
-/// A record in the hands of a worker.
+/// A record that a worker thread is processing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct WorkerTask {
-    /// The record's partition.
     pub partition: PartitionId,
     /// The record's subject.
     pub subject: KeyId,
-    /// The record's number within the subject.
+    /// The record's sequence number within its subject.
     pub sequence: u32,
-    /// When `send()` was called for it.
+    /// The time at which `send()` was called for the record.
     pub sent_us: Micros,
-    /// Whether an attempt at it has failed.
+    /// Whether an earlier attempt at the record has failed.
     pub has_failed: bool,
 }
 
@@ -80,10 +81,10 @@ impl Task {
 }
 
 impl Workers {
-    /// The most records that wait or are in work. Then the consumer pauses.
+    /// The maximum number of unfinished records. At this limit the consumer polls no more.
     const MAX_RECORDS: u32 = 500;
 
-    /// How many more records the workers take.
+    /// Returns how many more records the workers can accept.
     pub(super) fn room(&self) -> u32 {
         let unfinished = self.tasks.iter().filter(|task| task.state != TaskState::Finished);
         Self::MAX_RECORDS.saturating_sub(unfinished.count() as u32)
@@ -94,13 +95,14 @@ impl Workers {
         self.tasks.clear();
     }
 
-    /// Forgets the records of partitions that are gone, unless a worker has begun with them.
+    /// Drops the records of revoked partitions, unless a worker is already processing them.
     pub(super) fn keep_only(&mut self, is_kept: impl Fn(PartitionId) -> bool) {
         self.tasks
             .retain(|task| task.has_worker() || is_kept(task.run.partition));
     }
 
-    /// The copy of a record is stored, or has failed for good. Then its worker begins again at `again_at`.
+    /// Ends a worker's wait for its retry record or dead letter. `again_at` is `None` if that was acknowledged; if it
+    /// has failed for good, it is the time of the worker's next attempt.
     pub(super) fn end_copy(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
         let is_it = |task: &&mut Task| task.state == TaskState::SendingOn && (task.run.partition, task.offset()) == at;
         if let Some(task) = self.tasks.iter_mut().find(is_it) {
@@ -108,7 +110,7 @@ impl Workers {
         }
     }
 
-    /// Gives each free worker the oldest record that overtakes none of its lane.
+    /// Gives each free worker the oldest waiting record that can start without breaking `worker.order`.
     fn hand_out(&mut self, workers: u8, until: Micros) {
         let busy = self.tasks.iter().filter(|task| task.has_worker());
         let mut busy: Vec<(u8, Lane)> = busy.map(|task| (task.worker, task.lane)).collect();
@@ -127,14 +129,15 @@ impl Workers {
 }
 
 impl ConsumerApp {
-    /// Whether other threads than the consumer's process the records.
+    /// Whether worker threads process the records, instead of the consumer's own thread.
     #[inline]
     #[must_use]
     pub fn has_workers(&self) -> bool {
         self.config.application.workers > 1
     }
 
-    /// What each worker has in hand. Empty if the consumer's own thread works.
+    /// Returns the record that each worker is processing, or `None` for an idle worker. Empty if the application has no
+    /// workers.
     #[must_use]
     pub fn worker_tasks(&self) -> Vec<Option<WorkerTask>> {
         let workers = Some(self.config.application.workers).filter(|_| self.has_workers());
@@ -151,8 +154,8 @@ impl ConsumerApp {
         all
     }
 
-    /// The offsets of a partition that workers have begun, beyond the finished prefix. The flag tells whether they are
-    /// finished.
+    /// Returns the offset ranges of a partition that workers have started on, beyond the finished prefix. Each flag
+    /// tells whether the range is finished.
     pub(crate) fn begun_by_workers(&self, partition: PartitionId) -> Vec<(Range<Offset>, bool)> {
         let Some(slot) = self.consumer.slot(partition).filter(|_| self.has_workers()) else {
             return Vec::new();
@@ -176,8 +179,8 @@ impl ConsumerApp {
         begun
     }
 
-    /// How many records the application can work on at a time. While many records wait, that is the number of busy
-    /// workers: the order keeps the others idle.
+    /// Returns how many records the application can process at a time. With a large backlog this is the number of busy
+    /// workers, because `worker.order` keeps the others idle.
     #[must_use]
     pub fn parallelism(&self) -> u8 {
         let (tasks, workers) = (&self.state.workers.tasks, self.config.application.workers);
@@ -258,7 +261,8 @@ impl ConsumerApp {
         }
     }
 
-    /// A worker waits between its attempts. That holds up only the records of its lane.
+    /// Applies `failure.policy` to a worker's failed attempt, and returns the task's next state. A backoff holds up
+    /// only the records that must stay in order with this one.
     fn after_failure(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> TaskState {
         hand.record_failure(attempt, why, ctx);
         let application = &self.config.application;

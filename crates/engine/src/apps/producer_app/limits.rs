@@ -11,8 +11,8 @@ use crate::node::{Alarm, AppTimer, Ctx};
 use crate::trace::Fact;
 use std::collections::VecDeque;
 
-/// Maximum number of records in front of one producer's `send()`. Further records are dropped, and the trace reports
-/// them.
+/// The maximum number of records that wait for one producer's `send()`. Further records are dropped, and the trace
+/// reports them.
 const MAX_WAITING: u64 = 100_000;
 
 /// The rate limits, each with the records that wait for it.

@@ -14,29 +14,30 @@ use limits::SourceLimits;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A record that a scenario lists, its texts resolved.
+/// A record that a scenario lists explicitly, with its strings resolved to ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct ListedRecord {
     /// Subject of the record. The keying rule derives the key from it.
     pub(crate) subject: KeyId,
-    /// Text of the record.
+    /// The id of the text in the record's value.
     pub(crate) value: ValueId,
-    /// The record's timestamp, if it is not that of the application's clock.
+    /// The record's explicit timestamp. `None` to use the application's clock.
     pub(crate) timestamp: Option<Timestamp>,
 }
 
-/// The application. While `send()` blocks, a source of kind `Waits` makes nothing, so only listed records and records
-/// sent by hand are added. A source of kind `Queues` has a limit.
+/// The application of a producer, which generates records and calls `send()`. While `send()` blocks, a `Waits` source
+/// generates nothing, so only listed and manually sent records are added. A `Queues` source keeps generating, up to a
+/// limit.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ProducerApp {
     source: Option<(Arc<KeySampler>, Interval)>,
     keying: Keying,
-    /// Set if the application gives its records their timestamps.
+    /// The rule for record timestamps, if the application sets them itself.
     timestamps: Option<TimestampRule>,
     kind: SourceKind,
     awaits_answers: bool,
     limits: SourceLimits,
-    /// The size of a value without a text.
+    /// The size of the value of a generated record, which has no text.
     value_bytes: u32,
     /// Time of the next record, in nanoseconds, so that high rates are exact.
     next_ns: u64,
@@ -45,14 +46,14 @@ pub(crate) struct ProducerApp {
     listed: VecDeque<(Micros, ListedRecord)>,
     listed_alarm: Alarm,
     stopped: bool,
-    /// The work queue and the other brokers that get each record, too.
+    /// The work queue and the other message brokers that also receive each record.
     destinations: Vec<NodeId>,
-    /// Whether only those get it.
+    /// Whether records go only to `destinations`, and not to Kafka.
     skips_kafka: bool,
 }
 
 impl ProducerApp {
-    /// The application that takes the place of this one. It must not send the records that this one has scheduled.
+    /// Returns the application that replaces this one. It ignores the arrival timers that this one has scheduled.
     pub(crate) fn successor(&self) -> Self {
         Self {
             schedule: self.schedule + 1,
@@ -60,8 +61,8 @@ impl ProducerApp {
         }
     }
 
-    /// Sets what the application makes. `place` is that among the producers of its topic, from 0. `limits` are in
-    /// records per second, and `listed` ascends in time.
+    /// Configures which records the application generates. `place` is its index among the producers of its topic.
+    /// `limits` are in records per second, and `listed` is sorted by time.
     pub(crate) fn configure(
         &mut self,
         (workload, place): (&Workload, usize),
@@ -75,7 +76,7 @@ impl ProducerApp {
         self.limits.set(limits, 0);
     }
 
-    /// Handles one input of the process. `subjects` numbers the records.
+    /// Handles one input of the process. `subjects` assigns the sequence numbers of the records.
     #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
         match &input {
@@ -106,11 +107,11 @@ impl ProducerApp {
             Input::Command(NodeCommand::Stop) => self.stop(producer, ctx),
             _ => {}
         }
-        // Also after an input that is not for the producer, a blocked `send()` or `flush()` may go on.
+        // A blocked `send()` or `flush()` may continue even after an input that is not for the producer.
         producer.on_for(input, self, ctx);
     }
 
-    /// Number of records in front of `send()`, including the one that blocks.
+    /// The number of records that wait for `send()` or for a rate limit, including the one that is blocked in `send()`.
     pub(crate) fn backlog(&self, producer: &Producer) -> u64 {
         producer.blocked_records() + self.limits.waiting()
     }

@@ -1,4 +1,4 @@
-//! When the application makes a record, and what is in it.
+//! Generates the records of a producer's application: their timing and their content.
 
 use super::ProducerApp;
 use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects};
@@ -40,7 +40,8 @@ impl ProducerApp {
         }
     }
 
-    /// The time of the next record, and the number of its schedule.
+    /// Draws the arrival time of the next record, and returns it with its schedule number. `None` if there is no source
+    /// or the application has stopped.
     #[inline(always)]
     fn draw_arrival(&mut self, ctx: &mut Ctx) -> Option<(Micros, u32)> {
         self.schedule += 1;
@@ -55,8 +56,9 @@ impl ProducerApp {
         }
     }
 
-    /// Sends the application's next record when its arrival timer expires. This is the hot path. Most records need
-    /// nothing from the world but the next such timer, so its time and schedule are returned instead of being set.
+    /// Sends the application's next record when its arrival timer expires. This is the hot path: most records need only
+    /// the next arrival timer, so its time and schedule number are returned for the caller to set. `None` if the caller
+    /// has no timer to set.
     #[inline(always)]
     pub(crate) fn send_next(
         &mut self,
@@ -103,8 +105,8 @@ impl ProducerApp {
         self.schedule_listed(ctx);
     }
 
-    /// Gives a record its number and its timestamp, and offers it to the producer. A record that `send()` would refuse
-    /// at once gets no number.
+    /// Assigns a record its sequence number and timestamp, and offers it to the producer. A record that `send()` would
+    /// reject at once gets no sequence number.
     #[inline(never)]
     pub(super) fn send(
         &mut self,
@@ -137,7 +139,7 @@ impl ProducerApp {
     }
 }
 
-/// A record whose value is a text. It has no number yet.
+/// Creates a record whose value size is the length of its text. The sequence number is not assigned yet.
 pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueId>, ctx: &Ctx) -> Pending {
     let text = value.filter(|value| *value != ValueId::NULL);
     let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());

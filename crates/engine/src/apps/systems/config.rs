@@ -6,11 +6,11 @@ use crate::wire::{Compatibility, IsolationLevel, Schema};
 use partitura_format::table;
 
 table! {
-    /// Which region copies from the other.
+    /// The direction in which MirrorMaker replicates between the regions east and west.
     pub enum MirrorDirection {
-        /// West copies from east.
+        /// MirrorMaker replicates from east to west.
         OneWay = "one-way",
-        /// Each copies from the other.
+        /// MirrorMaker replicates in both directions.
         BothWays = "both-ways",
     }
 }
@@ -33,7 +33,8 @@ config! {
             live(writes => Command::ServiceWrites(writes))
         )]
         pub service_writes: ServiceWrites = ServiceWrites::DatabaseFirst,
-        /// In the setup of a world: the earlier values of `service.writes`. Their systems keep running.
+        /// The earlier values of `service.writes`, set only in the setup of a running world. The systems that they
+        /// needed keep running.
         pub earlier_writes: Vec<ServiceWrites> = Vec::new(),
         /// How often Kafka Connect and MirrorMaker store their position. After a crash they copy the records since
         /// then again.
@@ -83,7 +84,7 @@ config! {
         /// How long each broker is down in a rolling restart or an upgrade.
         #[setting(1915, restart.down.ms, Systems, millis(0, HOUR_MS))]
         pub restart_down_us: Micros = 4_000_000,
-        /// The second region.
+        /// The settings of the second region and of MirrorMaker.
         pub regions: RegionsConfig = RegionsConfig::default(),
         /// The models of other message brokers.
         pub others: OtherBrokersConfig = OtherBrokersConfig::default(),
@@ -148,23 +149,24 @@ config! {
         pub west_consumers: u8 = 0,
         /// Whether this is the setup of the region west, which the world derives from that of east.
         pub is_west: bool = false,
-        /// In the setup of west: whether the group has consumers in east from the start.
+        /// Whether the group has consumers in east from the start. Set only in the setup of west.
         pub has_group_in_east: bool = false,
     }
 }
 
 impl RegionsConfig {
-    /// The name of the copy of the other region's topic (`DefaultReplicationPolicy`).
+    /// Returns the name of this region's remote topic, which mirrors the other region's topic
+    /// (`DefaultReplicationPolicy`).
     pub fn copy(&self) -> String {
         format!("{}.{}", if self.is_west { "east" } else { "west" }, self.topic)
     }
 
-    /// Whether a topic is the mirrored one, or the copy.
+    /// Whether `topic` is the mirrored topic or this region's remote topic.
     pub fn concerns(&self, topic: &str) -> bool {
         !self.topic.is_empty() && (topic == self.topic || topic == self.copy())
     }
 
-    /// Whether a topic is the copy.
+    /// Whether `topic` is this region's remote topic, which MirrorMaker writes.
     pub fn is_copy(&self, topic: &str) -> bool {
         !self.topic.is_empty() && topic == self.copy()
     }
@@ -174,7 +176,7 @@ impl RegionsConfig {
         if self.is_west { "west" } else { "east" }
     }
 
-    /// How this region's MirrorMaker reads in the other region.
+    /// The isolation level with which this region's MirrorMaker reads from the other region.
     pub fn isolation(&self) -> IsolationLevel {
         if self.is_west {
             self.east_isolation

@@ -12,40 +12,41 @@ use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{Message, WorkMessage};
 
-/// How often the task asks the database for new entries.
+/// How often the task polls the database's log for new entries.
 const POLL_US: Micros = 100_000;
-/// How long the task waits for a snapshot before it asks again.
+/// How long the task waits for a snapshot before it repeats the request.
 const SNAPSHOT_TIMEOUT_US: Micros = 2_000_000;
 /// The other workers learn of a rebalance with their next heartbeat (`heartbeat.interval.ms` of a worker).
 const HEARTBEAT_US: Micros = 3_000_000;
 /// How long the coordinator waits for a dead worker (`session.timeout.ms` of a worker).
 const SESSION_US: Micros = 10_000_000;
 
-/// The worker that has the task. It keeps nothing on its disk: its position is in `connect-offsets`
-/// (`KafkaOffsetBackingStore`).
+/// The Kafka Connect worker that runs the source task. It keeps nothing on disk: the task's position is in
+/// `connect-offsets` (`KafkaOffsetBackingStore`).
 #[derive(Debug, Clone)]
 pub struct Connect {
     client: SystemClient,
-    /// The key of its position.
+    /// The record key of the task's position in `connect-offsets`.
     name: KeyId,
     flush_interval_us: Micros,
     /// Whether the service deletes its outbox rows, so that only the log has their events.
     is_table_empty: bool,
     /// `scheduled.rebalance.max.delay.ms`, if there are other workers.
     rebalance_delay_us: Option<Micros>,
-    /// Until when the other workers wait for one that has gone. The task runs nowhere until then.
+    /// The time at which the other workers stop waiting for a lost worker and reassign its task. The task runs nowhere
+    /// until then.
     reassigns_at: Option<Micros>,
-    /// Whether the task has failed. It then waits for a restart by hand, and moves nowhere.
+    /// Whether the task has failed. A failed task waits for a manual restart, and is not reassigned.
     has_failed: bool,
     stop: GracefulStop,
     writer: Writer<Written>,
-    /// Reads the position after a start.
+    /// The reader that loads the stored position from `connect-offsets` after a start.
     loader: Option<Reader>,
-    /// The entry of the database's log at which the task has begun. `None` until it knows that.
+    /// The log sequence number at which the task began to read the database's log. `None` until that is known.
     first: Option<u32>,
-    /// The next entry of the database's log.
+    /// The log sequence number of the next entry to read from the database's log.
     next: u32,
-    /// The position in `connect-offsets`.
+    /// The last position that was stored in `connect-offsets`.
     stored: u32,
     poll_alarm: Alarm,
     flush_alarm: Alarm,
@@ -53,7 +54,7 @@ pub struct Connect {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Written {
-    /// The entry with this log sequence number.
+    /// The event of the database log entry with this log sequence number.
     Event(u32),
     Position(u32),
 }
@@ -97,12 +98,14 @@ impl Connect {
         };
     }
 
-    /// Notes that the worker has ended. Returns the time at which the other workers assign its task again.
+    /// Notes that the worker has ended. Returns the time at which the other workers reassign its task, or `None` if
+    /// there are none, the task has failed, or they are already waiting.
     ///
-    /// They wait also after a clean stop, and also if the worker is back sooner (KIP-415).
+    /// They wait even after a clean stop, and even if the worker is back sooner (KIP-415).
     pub(crate) fn lose_worker(&mut self, is_clean: bool, now: Micros) -> Option<Micros> {
         let is_lost = !self.has_failed && self.reassigns_at.is_none();
         let delay_us = self.rebalance_delay_us.filter(|_| is_lost)?;
+        // After a crash, the coordinator notices the loss only when the worker's session times out.
         let noticed = now + HEARTBEAT_US + if is_clean { 0 } else { SESSION_US };
         Some(*self.reassigns_at.insert(noticed + delay_us))
     }
@@ -169,7 +172,7 @@ impl Connect {
                 _ => {}
             },
         }
-        // A task that stops in order stores its position, so the next one repeats nothing.
+        // A task that stops gracefully stores its position, so the next one sends no duplicates.
         if self.stop.has_begun() && self.writer.pending().len() == 0 {
             self.flush(ctx);
         }
@@ -227,13 +230,13 @@ impl Connect {
         self.has_failed
     }
 
-    /// When the other workers assign the task again, while they wait for its worker.
+    /// The time at which the other workers will reassign the task. `None` unless they are waiting for a lost worker.
     pub fn reassigns_at(&self) -> Option<Micros> {
         self.reassigns_at
     }
 
-    /// How many entries of the database's log it has read, and the position that it has stored. `None` until it
-    /// knows where to begin.
+    /// Returns the task's read position in the database's log, and the position that it has stored. `None` until the
+    /// task knows where to begin.
     pub fn positions(&self) -> Option<(u32, u32)> {
         self.first.map(|_| (self.next, self.stored))
     }

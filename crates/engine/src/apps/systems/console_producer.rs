@@ -6,13 +6,15 @@ use crate::local_call::{Destination, Exception, LocalCall, Partitioning, Produce
 use crate::log::Record;
 use crate::node::{Ctx, Input};
 
-/// A producer for lines that a person types. With a transactional id it only fences that id's producers.
+/// The console producer, which sends the lines that a user types. With a transactional id, it only fences the producers
+/// with that id.
 #[derive(Debug, Clone)]
 pub struct ConsoleProducer {
     writer: Writer<Record>,
     topic: std::sync::Arc<str>,
     batch_size: u32,
-    /// For records without a key: a random number that chooses the partition, and the bytes sent there (KIP-794).
+    /// The sticky partition for records without a key: a random number that chooses it, and the bytes sent there so far
+    /// (KIP-794).
     sticky: Option<(u32, u32)>,
     is_in_call: bool,
     failed: Vec<(Record, Exception)>,
@@ -20,7 +22,7 @@ pub struct ConsoleProducer {
 }
 
 impl ConsoleProducer {
-    /// The most failures that are kept.
+    /// The maximum number of failed records that are kept.
     pub const MAX_FAILED: usize = 1_000;
 
     pub(crate) fn new(client: &SystemClient) -> Self {
@@ -41,7 +43,7 @@ impl ConsoleProducer {
         self.writer.producer.client_id()
     }
 
-    /// The topic that it writes to.
+    /// The topic that the producer writes to.
     #[must_use]
     pub fn topic(&self) -> &str {
         &self.topic
@@ -59,7 +61,7 @@ impl ConsoleProducer {
         &self.failed
     }
 
-    /// The performance test, if the process is one.
+    /// The performance test, if this process is `kafka-producer-perf-test`.
     #[must_use]
     pub fn test(&self) -> Option<&PerfTest> {
         self.test.as_ref()
@@ -83,13 +85,14 @@ impl ConsoleProducer {
         self.writer.send_to((Destination::Main, to), record, None, record, ctx);
     }
 
-    /// `initTransactions()`, which is all that `Admin.fenceProducers` does.
+    /// Fences the other producers with this transactional id by calling `initTransactions()`, which is all that
+    /// `Admin.fenceProducers` does.
     pub(crate) fn fence(&mut self, ctx: &mut Ctx) {
         self.is_in_call = true;
         self.on(Input::LocalCall(LocalCall::Call(ProducerCall::Init)), ctx);
     }
 
-    /// `flush()`.
+    /// Calls `flush()`, unless a call is already in progress.
     pub(crate) fn flush(&mut self, ctx: &mut Ctx) {
         if !std::mem::replace(&mut self.is_in_call, true) {
             self.on(Input::LocalCall(LocalCall::Call(ProducerCall::Flush)), ctx);

@@ -8,10 +8,10 @@ use crate::wire::{Message, WorkItem, WorkMessage};
 /// The database. A committed transaction is in its log, so a crash loses nothing.
 #[derive(Debug, Clone, Default)]
 pub struct Database {
-    /// One for each transaction.
+    /// The committed rows, one for each transaction.
     rows: Vec<WorkItem>,
-    /// The log of the outbox table: the rows whose transactions have an event there. The place of an entry is its log
-    /// sequence number (LSN).
+    /// The log of the outbox table: the indexes in `rows` of the transactions that wrote an event. An entry's own index
+    /// is its log sequence number (LSN).
     log: Vec<usize>,
     /// The position of the replication slot. The database must keep its log from here on.
     confirmed: u32,
@@ -20,9 +20,9 @@ pub struct Database {
 }
 
 impl Database {
-    /// The most rows. After that, the database accepts no transaction.
+    /// The maximum number of rows. At this limit, the database accepts no more transactions.
     pub const MAX_ROWS: usize = 100_000;
-    /// The most entries in the answer to one read of the log.
+    /// The maximum number of entries in the response to one read of the log.
     const READ_AT_ONCE: usize = 200;
 
     pub(super) fn on(&mut self, input: &Input, ctx: &mut Ctx) {
@@ -74,7 +74,7 @@ impl Database {
         self.snapshot_end
     }
 
-    /// The entries of the log that the database keeps, because Connect has not confirmed them.
+    /// The number of log entries that the database retains because Connect has not confirmed them.
     pub fn kept_for_connect(&self) -> u64 {
         self.log.len() as u64 - u64::from(self.confirmed).min(self.log.len() as u64)
     }

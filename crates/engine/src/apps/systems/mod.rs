@@ -41,10 +41,10 @@ use crate::wire::Message;
 
 /// Connect's topic for the positions of source connectors (`offset.storage.topic`).
 pub const CONNECT_OFFSETS_TOPIC: &str = "connect-offsets";
-/// The registry's topic (`kafkastore.topic`).
+/// The topic in which the schema registry stores its schemas (`kafkastore.topic`).
 pub const SCHEMAS_TOPIC: &str = "_schemas";
 
-/// One of the systems.
+/// The node of a system around Kafka, such as a database, Kafka Connect or MirrorMaker.
 #[derive(Debug, Clone)]
 #[allow(missing_docs)] // The types have docs.
 pub(crate) enum SystemNode {
@@ -81,19 +81,19 @@ impl SystemNode {
         }
     }
 
-    /// Forgets what the process had in its memory.
+    /// Discards the in-memory state of the process, which has been killed.
     pub(crate) fn killed(&mut self) {
         match self {
             Self::Service(node) => node.killed(),
             Self::Connect(node) => node.killed(),
             Self::Registry(node) => node.killed(),
-            // MirrorMaker forgets when it starts.
+            // MirrorMaker resets its state when it starts.
             Self::Mirror(_) | Self::Database(_) | Self::Link | Self::OtherBroker(_) | Self::Console(_) => {}
         }
     }
 }
 
-/// A message that crosses the link names its broker as the sender, in both directions.
+/// Relays a message over the link between the regions. In both directions, the message names the broker as its sender.
 fn pass_on(input: Input, ctx: &mut Ctx) {
     let Input::Message {
         from: from @ NodeId::Broker(broker),

@@ -8,7 +8,7 @@ use crate::node::{Ctx, Input};
 use crate::trace::Fact;
 use crate::wire::{Compatibility, Message, Schema, WorkMessage};
 
-/// The registry. It answers only after it has read `_schemas` to the end.
+/// The schema registry. It serves requests only after it has read `_schemas` to the end.
 #[derive(Debug, Clone)]
 pub struct Registry {
     client: SystemClient,
@@ -17,7 +17,7 @@ pub struct Registry {
     keys: Vec<KeyId>,
     writer: Writer<(NodeId, Schema)>,
     loader: Option<Reader>,
-    /// The versions. The place of each, from 1, is also its id.
+    /// The registered schema versions. The id of each is its index plus 1.
     schemas: Vec<Schema>,
 }
 
@@ -74,7 +74,7 @@ impl Registry {
                     });
                     self.register(from, schema, ctx);
                 }
-                // The record may be stored all the same, so the ids in memory are no longer certain.
+                // The record may have been stored despite the error, so the ids in memory are no longer certain.
                 Some((_, Err(_))) => {
                     self.schemas.clear();
                     self.loader = Some(self.client.loader(SCHEMAS_TOPIC));
@@ -99,7 +99,8 @@ impl Registry {
             .map(|(id, _)| id)
     }
 
-    /// A known schema gets its id again. A new one is stored first, one at a time.
+    /// Handles a request to register a schema. A known schema gets its existing id, and an incompatible one is
+    /// rejected. A new one is first written to `_schemas`, one at a time.
     fn register(&mut self, from: NodeId, schema: Schema, ctx: &mut Ctx) {
         let id = self.id_of(schema);
         let is_allowed = |latest: &Schema| self.compatibility.allows(*latest, schema);
@@ -120,7 +121,7 @@ impl Registry {
         ctx.work(from, WorkMessage::Registered { schema, id });
     }
 
-    /// The versions, the oldest first.
+    /// The registered schema versions, the oldest first.
     pub fn schemas(&self) -> &[Schema] {
         &self.schemas
     }

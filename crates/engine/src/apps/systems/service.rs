@@ -12,7 +12,7 @@ use crate::wire::{Message, Schema, WorkItem, WorkMessage};
 /// How long the serializer waits for the registry.
 const REGISTRY_TIMEOUT_US: Micros = 1_000_000;
 
-/// The service.
+/// A service that writes a row to its database and an event to Kafka for each request.
 #[derive(Debug, Clone)]
 pub struct Service {
     client: SystemClient,
@@ -21,11 +21,11 @@ pub struct Service {
     later_writes: Vec<(Micros, ServiceWrites)>,
     keys: Vec<KeyId>,
     value_bytes: u32,
-    /// The values that name a schema, by its id from 1. Empty without a registry.
+    /// The record value that carries each schema id, starting with id 1. Empty without a registry.
     schema_values: Vec<ValueId>,
     rate: u32,
     schema: Schema,
-    /// The numbers of requests. They come from outside, so a crash does not reset them.
+    /// The sequence numbers of the requests. Requests come from outside, so a crash does not reset them.
     subjects: Subjects,
     failed: u64,
     memory: Memory,
@@ -36,7 +36,7 @@ struct Memory {
     writer: Writer<WorkItem>,
     next_request: Alarm,
     dies_between: bool,
-    /// The serializer's cache.
+    /// The schema id that the serializer has cached.
     schema_id: Option<u8>,
     /// Events that wait for the id of their schema. Bounded by [`REGISTRY_TIMEOUT_US`].
     unserialized: Vec<WorkItem>,
@@ -82,22 +82,23 @@ impl Service {
         self.memory = Memory::new(&self.client);
     }
 
-    /// Changes the rate. It also holds for the next start.
+    /// Changes the request rate, also for later restarts.
     pub(crate) fn set_rate(&mut self, per_second: u32) {
         self.rate = per_second;
     }
 
-    /// Deploys a version with this schema. Its serializer knows no id yet.
+    /// Deploys a new version of the service that writes with `schema`. Its serializer has to fetch the schema id again.
     pub(crate) fn deploy(&mut self, schema: Schema) {
         (self.schema, self.memory.schema_id) = (schema, None);
     }
 
-    /// Changes where it writes for the requests after that moment.
+    /// Changes `service.writes` for the requests that arrive after `now`.
     pub(crate) fn set_writes(&mut self, writes: ServiceWrites, now: Micros) {
         self.later_writes.push((now, writes));
     }
 
-    /// Where it writes for a request of that moment. A request ends in the way in which it has begun.
+    /// Returns the value of `service.writes` for a request that arrived at `taken_us`. A request finishes under the
+    /// value that it began with.
     pub fn writes_at(&self, taken_us: Micros) -> ServiceWrites {
         let last = self.later_writes.iter().rfind(|(at_us, _)| *at_us < taken_us);
         last.map_or(self.first_writes, |(_, writes)| *writes)
@@ -208,7 +209,8 @@ impl Service {
         }
     }
 
-    /// Kills the process after the first write of a request, if a person has asked for that. Returns whether it has.
+    /// Kills the process after the first write of a request, if a user has requested that. Returns whether the process
+    /// was killed.
     fn dies(&mut self, item: WorkItem, ctx: &mut Ctx) -> bool {
         if self.memory.dies_between {
             let (subject, sequence) = (item.subject, item.sequence);
@@ -228,12 +230,12 @@ impl Service {
         (self.schema, self.memory.schema_id)
     }
 
-    /// The requests so far.
+    /// The number of requests that the service has received.
     pub fn requests(&self) -> u64 {
         self.subjects.total()
     }
 
-    /// The events for which `send()` has failed.
+    /// The number of events that could not be serialized or sent.
     pub fn failed(&self) -> u64 {
         self.failed
     }

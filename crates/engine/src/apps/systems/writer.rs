@@ -1,4 +1,4 @@
-//! The producer inside a system.
+//! The Kafka producer inside a system such as Connect, MirrorMaker or the schema registry.
 
 use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
 use crate::client::common::Reader;
@@ -8,38 +8,39 @@ use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, AppTimer, Ctx, Input};
 use std::sync::Arc;
 
-/// What a system needs to connect to Kafka.
+/// The client settings that a system such as Connect or MirrorMaker needs to connect to Kafka.
 #[derive(Debug, Clone)]
 pub(crate) struct SystemClient {
-    /// The config's `topic` is the first one that the system writes to.
+    /// The producer's settings. Their `topic` is the first topic that the system writes to.
     pub(crate) config: Arc<ProducerConfig>,
     pub(crate) bootstrap: Arc<[BrokerId]>,
 }
 
 impl SystemClient {
-    /// A reader of the topic in which the system keeps its state.
+    /// Creates a reader that loads the topic in which the system keeps its state.
     pub(super) fn loader(&self, topic: &str) -> Reader {
         Reader::to_the_end_of(topic, self.bootstrap.clone()).with_login(self.config.login.as_ref())
     }
 }
 
-/// A producer with `acks=all`, and the records that it has no result for. `T` is what the system knows about each.
+/// A producer with `acks=all` that tracks its records in flight. `T` is the context that the system keeps for each
+/// record.
 #[derive(Debug, Clone)]
 pub(super) struct Writer<T> {
     pub(super) producer: Producer,
-    /// By ticket, ascending.
+    /// The records in flight, each with the id of its `send()`, in ascending order.
     pending: Vec<(u32, T)>,
     last_ticket: u32,
 }
 
-/// Where a record is stored, or why it is not.
+/// The result of a `send()`: the record's partition and offset, or the exception.
 pub(super) type Stored = Result<(PartitionId, Offset), Exception>;
 
 impl<T> Writer<T> {
-    /// The most records without a result. A system that has as many reads no further ones.
+    /// The maximum number of records in flight. At this limit, a system stops reading from its source.
     pub(super) const MAX_PENDING: usize = 2_000;
 
-    /// `also` is a second topic, for [`Destination::Output`].
+    /// Creates the producer of a system. `also` is a second topic, for [`Destination::Output`].
     pub(super) fn new(client: &SystemClient, also: Option<&str>) -> Self {
         let mut producer = Producer::new(1, client.config.clone(), client.bootstrap.clone());
         producer.make_relay(also.into_iter().map(Into::into).collect(), Vec::new(), None);
@@ -78,7 +79,8 @@ impl<T> Writer<T> {
             .on(Input::LocalCall(LocalCall::Send(Box::new(relayed))), ctx);
     }
 
-    /// Passes an input to the producer. Returns the result of a `send()`, if the input is one.
+    /// Passes an input to the producer. If the input is the result of a `send()`, returns that result with the record's
+    /// context instead.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) -> Option<(T, Stored)> {
         let Input::LocalCall(LocalCall::Sent { ticket, stored }) = input else {
             self.producer.on(input, ctx);
@@ -88,7 +90,7 @@ impl<T> Writer<T> {
         Some((self.pending.remove(index).1, stored))
     }
 
-    /// The records without a result, the oldest first.
+    /// The context of each record in flight, the oldest first.
     pub(super) fn pending(&self) -> impl ExactSizeIterator<Item = &T> {
         self.pending.iter().map(|(_, about)| about)
     }
@@ -98,7 +100,7 @@ impl<T> Writer<T> {
     }
 }
 
-/// The stop of a task of Kafka Connect. The task reads no more, and waits for the records that it has sent.
+/// The graceful shutdown of a Kafka Connect task. The task stops reading, and waits for its records in flight.
 #[derive(Debug, Clone, Default)]
 pub(super) struct GracefulStop(Alarm);
 
@@ -114,7 +116,7 @@ impl GracefulStop {
         self.0.due().is_some()
     }
 
-    /// Returns `true` once: when the task is done, or has no more time.
+    /// Whether the shutdown ends now, because the task is done or the timeout has expired. Returns `true` only once.
     pub(super) fn is_over(&mut self, is_done: bool, ctx: &Ctx) -> bool {
         self.0.rang(if is_done { Micros::MAX } else { ctx.now() })
     }

@@ -25,6 +25,6 @@ config! {
 }
 
 impl WorkQueueConfig {
-    /// The most workers.
+    /// The maximum number of workers.
     pub(crate) const MAX_WORKERS: u8 = 12;
 }

@@ -7,10 +7,9 @@ use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Message, Receipt, WorkItem, WorkMessage};
 use std::collections::VecDeque;
 
-/// A waiting message.
+/// A message of the work queue, with its delivery count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct WaitingMessage {
-    /// The record.
     pub item: WorkItem,
     /// Number of deliveries so far.
     pub receives: u32,
@@ -19,7 +18,7 @@ pub(crate) struct WaitingMessage {
 /// A delivered message that is not acknowledged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct InFlightMessage {
-    /// The delivery.
+    /// The receipt that identifies this delivery in an acknowledgement.
     pub receipt: Receipt,
     /// The worker's number, from 1.
     pub worker: u8,
@@ -33,11 +32,11 @@ pub(crate) struct InFlightMessage {
 #[derive(Debug, Clone)]
 pub(crate) struct WorkQueue {
     config: WorkQueueConfig,
-    /// In order of delivery.
+    /// The messages that wait for a worker, in delivery order.
     ready: VecDeque<WaitingMessage>,
-    /// By receipt, which is also the order of their visibility timeouts.
+    /// The delivered, unacknowledged messages, ordered by receipt and so by the end of their visibility timeout.
     in_flight: VecDeque<InFlightMessage>,
-    /// Waiting workers with the number of their process, longest wait first. Each at most once.
+    /// The workers that wait for a message, each once and with its incarnation. The longest waiting one is first.
     asking: VecDeque<(u8, u32)>,
     /// The latest dead letters.
     dead: VecDeque<WaitingMessage>,
@@ -46,9 +45,9 @@ pub(crate) struct WorkQueue {
 }
 
 impl WorkQueue {
-    /// The most waiting and delivered messages. Further ones are refused and recorded.
+    /// The maximum number of waiting and delivered messages. Further ones are rejected, and the trace reports them.
     pub(crate) const MAX: usize = 100_000;
-    /// The most dead letters kept. All are counted.
+    /// The maximum number of dead letters that are kept. The others are still counted.
     pub(crate) const MAX_DEAD: usize = 1_000;
 
     /// An empty queue.

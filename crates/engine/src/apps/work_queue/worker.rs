@@ -7,7 +7,8 @@ use crate::node::{AppCtx, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 
-/// The queue's messages have no position in the topic, so rules for poison by offset do not match.
+/// A placeholder partition and offset for the queue's messages. They are not in the topic, so poison pill rules by
+/// offset must not match them.
 const NOT_IN_THE_TOPIC: (PartitionId, Offset) = (TopicId(u16::MAX).partition_at(u16::MAX), Offset::MAX);
 
 /// Tries to process a message as the application of the topic's group would.
@@ -27,10 +28,10 @@ pub(crate) fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> AttemptOutcome {
 #[derive(Debug, Clone)]
 pub(crate) struct Worker {
     number: u8,
-    /// The consumers' `processing.ms`.
+    /// The processing time per message, which is the consumers' `processing.ms`.
     processing_us: Micros,
     is_up: bool,
-    /// Number of the worker's process.
+    /// The number of times that the worker's process has been started.
     incarnation: u32,
     task: Option<Task>,
     /// Counts tasks, so that timers of a killed process are ignored.
@@ -57,7 +58,7 @@ pub enum WorkerState {
 }
 
 impl Worker {
-    /// A worker with this number, from 1.
+    /// Creates a worker that is not started yet. `number` starts at 1.
     pub(crate) fn new(number: u8, processing_us: Micros) -> Self {
         Self {
             number,

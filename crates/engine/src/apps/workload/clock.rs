@@ -3,15 +3,16 @@
 use crate::base::{Micros, Random};
 use crate::log::{Timestamp, millis_since_1970, timestamp_from_millis};
 
-/// How the application of a producer reads the time.
+/// The clock from which a producer's application takes record timestamps, and how that clock is wrong.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ProducerClock {
-    /// As the brokers do.
+    /// The application's clock agrees with the brokers' clock.
     #[default]
     Right,
-    /// In seconds. Kafka takes them for milliseconds, which makes a day in January 1970.
+    /// The application gives seconds. Kafka reads them as milliseconds, which yields a date in January 1970.
     Seconds,
-    /// In microseconds, which Kafka takes for a time in 57,000 years.
+    /// The application gives microseconds. Kafka reads them as milliseconds, which yields a date about 57,000 years
+    /// away.
     Microseconds,
     /// The application's clock is fast by this much.
     Ahead(Micros),
@@ -20,7 +21,7 @@ pub enum ProducerClock {
 }
 
 impl ProducerClock {
-    /// The timestamp that it gives a moment of the run.
+    /// Returns the timestamp that this clock shows at the simulated time `at_us`.
     #[must_use]
     pub fn read(self, at_us: Micros) -> Timestamp {
         let right = at_us.cast_signed();
@@ -37,11 +38,10 @@ impl ProducerClock {
 /// The rule by which one application sets the timestamps of its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct TimestampRule {
-    /// The application's clock.
     pub clock: ProducerClock,
-    /// Percentage of the records that are sent later than their event has happened.
+    /// The percentage of records that are late: their event time is `late_us` before they are sent.
     pub late_percent: u8,
-    /// How much later.
+    /// The delay between a late record's event time and its sending.
     pub late_us: Micros,
 }
 
@@ -49,7 +49,7 @@ impl TimestampRule {
     /// The timestamp of a record that is made now. Draws a random number only if records can be late.
     pub(crate) fn draw(&self, now: Micros, random: &mut Random) -> Timestamp {
         let is_late = self.late_percent > 0 && random.below_u64(100) < u64::from(self.late_percent);
-        // No event has happened before the run began.
+        // An event time cannot be before the start of the run.
         self.clock
             .read(now.saturating_sub(if is_late { self.late_us } else { 0 }))
     }

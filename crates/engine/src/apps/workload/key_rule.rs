@@ -1,4 +1,5 @@
-//! The key of a record. Its *subject* is always the same, but the key is what gets hashed and selects the partition.
+//! How a record's key is derived from its *subject*, the entity that the record is about. The subject stays the same
+//! under every rule, but the key is what gets hashed to select the partition.
 
 use super::KeyDistribution;
 use super::shares::{AliasTable, weights};
@@ -6,7 +7,7 @@ use crate::base::{Dictionary, KeyId, Micros, Random};
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-/// The rule for a record's key.
+/// The rule that derives a record's key from its subject (the entity that the record is about).
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub enum KeyRule {
     /// No key: the partitioner chooses the partition.
@@ -18,7 +19,7 @@ pub enum KeyRule {
     Salt {
         /// Number of keys per subject.
         shards: u32,
-        /// The salted subjects; empty for all. Others have their subject as key.
+        /// The subjects to salt, or empty to salt all. Any other subject is its own key.
         only: Vec<String>,
     },
     /// The subject with the number of the current time bucket, `ad-1#0`, then `ad-1#1`. At any time, a subject has one
@@ -30,24 +31,24 @@ pub enum KeyRule {
     /// The subject with another property of the record, `ad-1|region-0` to `ad-1|region-5`. Keeps the records of a
     /// subject *and* region together.
     Compound {
-        /// The name of the property, such as `region`.
+        /// The name of the property that forms the second part of the key, such as `region`.
         part: String,
-        /// Number of values of the property.
+        /// The number of distinct values of the key's second part.
         count: u32,
-        /// How often each value occurs.
+        /// The distribution of the values of the key's second part.
         distribution: KeyDistribution,
     },
 }
 
 impl KeyRule {
-    /// The most keys per salted subject.
+    /// The maximum number of keys per salted subject.
     pub(crate) const MAX_SHARDS: u32 = 1_000;
-    /// The number of time buckets after which the keys of a salt by time repeat.
+    /// The number of time buckets after which time-salted keys repeat.
     pub const TIME_BUCKETS: u32 = 200;
-    /// The most values in a compound key.
+    /// The maximum number of distinct values in the second part of a compound key.
     pub(crate) const MAX_PARTS: u32 = 100_000;
-    /// The most keys of a rule, over all subjects. All are stored with their hashes, so that sending a
-    /// record creates no text.
+    /// The maximum number of keys that a rule may create over all subjects. All are stored with their hashes, so that
+    /// sending a record allocates no string.
     pub const MAX_KEYS: u64 = 250_000;
 
     /// Whether a subject's records can have several keys, or none. Then they are in several partitions, and totals
@@ -56,7 +57,7 @@ impl KeyRule {
         *self != KeyRule::Subject
     }
 
-    /// Number of keys for each subject that is spread.
+    /// Returns the number of keys per salted or compound subject, or 0 if the rule creates no keys.
     pub fn keys_of_each(&self) -> u32 {
         match self {
             KeyRule::None | KeyRule::Subject => 0,
@@ -66,7 +67,7 @@ impl KeyRule {
         }
     }
 
-    /// Number of keys for that many subjects.
+    /// Returns the total number of salted or compound keys that the rule creates for that many subjects.
     pub fn keys_of(&self, subjects: usize) -> u64 {
         let spread = match self {
             KeyRule::Salt { only, .. } if !only.is_empty() => only.len().min(subjects),
@@ -75,7 +76,7 @@ impl KeyRule {
         (spread as u64).saturating_mul(u64::from(self.keys_of_each()))
     }
 
-    /// Appends a key of the subject. Numbers start at 0.
+    /// Appends the subject's key with this salt or part `number` to `text`. Numbers start at 0.
     fn write_key(&self, subject: &str, number: u32, text: &mut String) {
         text.push_str(subject);
         let _ = match self {
@@ -93,15 +94,16 @@ impl KeyRule {
     }
 }
 
-/// A rule whose keys are all in the dictionary, so that a producer only picks one.
+/// A key rule with all its keys precomputed in the dictionary, so that a producer only has to pick one.
 #[derive(Debug, Clone)]
 pub struct Keying {
     rule: Arc<KeyRule>,
     /// The keys, grouped by subject.
     keys: Arc<Vec<KeyId>>,
-    /// By dictionary index of the subject: index of its first key plus one, or 0 if it is not spread.
+    /// For each subject, by dictionary index: the index of its first key in `keys` plus one, or 0 if it has no keys
+    /// there.
     first: Arc<Vec<u32>>,
-    /// The distribution of numbers; `None` for a uniform one.
+    /// The sampler for the second part of a compound key; `None` for a uniform choice.
     sampler: Option<Arc<AliasTable>>,
 }
 
@@ -161,12 +163,11 @@ impl Keying {
         Ok(keying)
     }
 
-    /// The rule.
     pub fn rule(&self) -> &KeyRule {
         &self.rule
     }
 
-    /// The keys of a subject; empty if it is not spread.
+    /// Returns the salted or compound keys of a subject, or an empty slice if it has none.
     pub fn keys_of(&self, subject: KeyId) -> &[KeyId] {
         let first = self.first.get(subject.index()).copied().unwrap_or(0) as usize;
         let each = self.rule.keys_of_each() as usize;
@@ -176,7 +177,8 @@ impl Keying {
         keys.unwrap_or_default()
     }
 
-    /// The key of a record about the subject that is sent at `now`. Draws a random number only if there is a choice.
+    /// Picks the key for a record of `subject` that is sent at `now`, or `None` if records have no key. Draws a random
+    /// number only if there is a choice.
     #[must_use]
     #[inline(always)]
     pub fn key(&self, subject: KeyId, now: Micros, random: &mut Random) -> Option<KeyId> {

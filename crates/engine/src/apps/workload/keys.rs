@@ -20,7 +20,7 @@ pub enum KeyDistribution {
     Weights,
 }
 
-/// The exponent of a Zipf distribution, in halves. So the weights can be computed with integers, and are
+/// The exponent of a Zipf distribution, in steps of 0.5, so that the weights can be computed with integers and are
 /// equal on every machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ZipfExponent {
@@ -35,7 +35,7 @@ pub enum ZipfExponent {
 }
 
 impl ZipfExponent {
-    /// The divisor for a key's rank, from 1, times 2^16.
+    /// Returns `rank` to the power of this exponent, scaled by 2^16. Ranks start at 1.
     pub(super) fn divisor(self, rank: u64) -> u64 {
         let rank = u128::from(rank);
         let square_times_2_32 = match self {
@@ -53,13 +53,13 @@ impl ZipfExponent {
 pub struct KeySampler {
     keys: Vec<KeyId>,
     table: AliasTable,
-    /// Total weight of these keys, and of all keys.
+    /// The total weight of this sampler's keys. `whole` is the total weight of all producers' keys.
     part: u64,
     whole: u64,
 }
 
 impl KeySampler {
-    /// The most keys of a distribution. Beyond this rank integer weights would be too inexact.
+    /// The maximum number of keys in a distribution. Beyond this rank, integer weights would be too inexact.
     pub const MAX_KEYS: usize = 1_000_000;
 
     /// Creates one sampler per producer; `None` for a producer without keys. With [`Dealing::Dealt`] all records of
@@ -104,12 +104,13 @@ impl KeySampler {
         key.index() % usize::from(producers.max(1))
     }
 
-    /// The interval of this sampler's producer, given the rate of all producers together.
+    /// Returns the mean time between the records of this sampler's producer, given the rate of all producers together.
+    /// `None` if it sends nothing.
     pub fn interval(&self, per_second: u32) -> Option<Interval> {
         Interval::from_rate(per_second, self.part, self.whole)
     }
 
-    /// The keys, by rank.
+    /// The sampler's keys, in the order of their rank in the distribution.
     pub fn keys(&self) -> &[KeyId] {
         &self.keys
     }

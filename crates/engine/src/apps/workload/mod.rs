@@ -79,8 +79,8 @@ config! {
 }
 
 impl Workload {
-    /// The rule of the producer at that index among those of the topic, from 0. `None` if the application sets no
-    /// timestamp, so that each record has the time of its `send()`.
+    /// Returns the timestamp rule of the producer at `index` among those of the topic. `None` if the application sets
+    /// no timestamp, so that each record has the time of its `send()`.
     #[must_use]
     pub(crate) fn timestamp_rule(&self, index: usize) -> Option<TimestampRule> {
         let clock = self.clocks.iter().cycle().nth(index).copied().unwrap_or_default();

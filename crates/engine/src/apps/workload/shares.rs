@@ -33,7 +33,7 @@ impl AliasTable {
         Self { threshold, alias }
     }
 
-    /// The next place. There must be one.
+    /// Draws a random index in proportion to the weights. The table must not be empty.
     #[inline]
     pub(super) fn draw(&self, random: &mut Random) -> usize {
         let bits = random.bits();

@@ -5,10 +5,11 @@ use crate::base::{Micros, Random, config};
 /// Which producers send the records of a subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Dealing {
-    /// Always the same producer, so that a subject's records are sent in order.
+    /// Each subject always goes to the same producer, so that its records are sent in order.
     #[default]
     Dealt,
-    /// All producers equally, like several services that write the same keys. There is no order between them.
+    /// Every producer sends every subject at an equal rate, like several services that write the same keys. There is no
+    /// order between the producers.
     All,
 }
 
@@ -25,20 +26,20 @@ pub enum SourceKind {
 /// A rate limit before `send()`. Records beyond it wait in a queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SendLimit {
-    /// The limited subject.
+    /// The subject whose records are rate limited.
     pub subject: String,
     /// Records per second and producer.
     pub per_second: u32,
 }
 
 impl SendLimit {
-    /// The most limits at the same time.
+    /// The maximum number of rate limits in force at the same time.
     pub const MAX: usize = 100;
-    /// The highest limit.
+    /// The highest rate that a limit may allow, in records per second.
     pub const MAX_RATE: u32 = 1_000_000;
 }
 
-/// A record sent at a given time.
+/// A record that the scenario lists explicitly, to be sent at a given time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListedEvent {
     /// Time since the start of the run.
@@ -47,7 +48,7 @@ pub struct ListedEvent {
     pub key: String,
     /// The value's text.
     pub value: String,
-    /// The record's timestamp in ms since 1970, if it is not that of the producer's clock.
+    /// The record's timestamp in ms since 1970, or `None` to use the producer's clock.
     pub timestamp_ms: Option<i64>,
 }
 
@@ -58,12 +59,12 @@ config! {
         /// Records per second, of all producers together. Records that the scenario lists are added.
         #[setting(440, rate, Workload, number(0, Limits::MAX_RATE as u64), live(n => Command::Rate(n)))]
         pub per_second: u32 = 0,
-        /// Times with another rate.
+        /// The periods in which another rate replaces `per_second`.
         pub bursts: Vec<Burst> = Vec::new(),
     }
 }
 
-/// A period with another rate.
+/// A period in which the producers send at a different rate than usual.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Burst {
     /// Start of the burst.
@@ -77,12 +78,13 @@ pub struct Burst {
 /// The mean time between two records of a producer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Interval {
-    /// In nanoseconds: whole microseconds are too coarse for high rates.
+    /// The mean interval in nanoseconds, because whole microseconds are too coarse for high rates.
     pub mean_ns: u64,
 }
 
 impl Interval {
-    /// The interval of a producer with `part` of `whole` of the rate; `None` if it sends nothing.
+    /// Returns the interval of a producer that sends the fraction `part / whole` of the rate, or `None` if it sends
+    /// nothing.
     pub(crate) fn from_rate(per_second: u32, part: u64, whole: u64) -> Option<Self> {
         let mean_ns = (u128::from(whole) * 1_000_000_000).checked_div(u128::from(per_second) * u128::from(part))?;
         Some(Self {

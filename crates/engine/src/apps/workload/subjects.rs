@@ -17,7 +17,7 @@ impl Subjects {
         *last
     }
 
-    /// The records of all subjects together.
+    /// Returns the number of records of all subjects together.
     pub(crate) fn total(&self) -> u64 {
         self.said.iter().copied().map(u64::from).sum()
     }

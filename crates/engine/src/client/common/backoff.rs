@@ -1,13 +1,14 @@
-//! The wait before the next attempt (`ExponentialBackoff`, KIP-580).
+//! The backoff before a retry (`ExponentialBackoff`, KIP-580).
 
 use super::ClientKind;
 use crate::base::{Micros, Random};
 
-/// A wait that doubles with each failure up to `max_us`, plus or minus a random fifth. Clients that lost the same
-/// broker therefore do not reconnect at the same time.
+/// A backoff that doubles with each failure up to `max_us`, with 20% jitter. Clients that lost the same broker
+/// therefore do not reconnect at the same time.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Backoff {
-    /// Kafka has one formula. Here the two kinds of client round and draw differently, and recorded runs depend on it.
+    /// Selects the variant of the formula. Kafka has only one, but here producers and consumers round and draw the
+    /// jitter differently, and recorded runs depend on that.
     kind: ClientKind,
     initial_us: Micros,
     max_us: Micros,
@@ -22,7 +23,7 @@ impl Backoff {
         }
     }
 
-    /// The wait after a failure. `failures` is the number of failures before it.
+    /// Returns the backoff after a failure. `failures` is the number of earlier failures.
     pub(crate) fn after(self, failures: u32, random: &mut Random) -> Micros {
         let Self { initial_us, max_us, .. } = self;
         let doubled = |most| initial_us.saturating_mul(1 << failures.min(most)).min(max_us);

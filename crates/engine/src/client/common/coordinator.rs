@@ -10,7 +10,7 @@ use crate::wire::{Api, Channel, FindCoordinatorResponse, RequestBody};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct CoordinatorLookup {
     broker: Option<BrokerId>,
-    /// Consecutive refusals and lost connections.
+    /// The number of consecutive error responses and lost connections.
     failures: u32,
     not_before: Micros,
 }
@@ -49,7 +49,8 @@ impl CoordinatorLookup {
         }
     }
 
-    /// Stores and returns the coordinator that a response names. Records a refusal.
+    /// Stores and returns the coordinator from a FindCoordinator response. On an error, records it in the trace and
+    /// returns `None`.
     pub(crate) fn found(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) -> Option<BrokerId> {
         self.broker = found.coordinator.filter(|_| found.error == ErrorCode::None);
         if self.broker.is_none() {

@@ -1,4 +1,4 @@
-//! The schedule of Metadata requests, and a consumer's copy of the cluster metadata (`Metadata`, `ConsumerMetadata`).
+//! The schedule of Metadata requests, and a consumer's metadata cache (`Metadata`, `ConsumerMetadata`).
 
 use super::NetworkClient;
 use crate::base::{BrokerId, Micros, TopicId};
@@ -53,7 +53,7 @@ impl Refresh {
         self.not_before = ctx.now() + requests.retry_backoff(failures, ctx);
     }
 
-    /// Ends the backoff at that time, if it lasts longer.
+    /// Shortens the backoff so that it ends no later than `until`.
     pub(crate) fn limit_backoff(&mut self, until: Micros) {
         self.not_before = self.not_before.min(until);
     }
@@ -64,7 +64,7 @@ impl Refresh {
     }
 }
 
-/// A consumer's copy of the cluster metadata: the newest that it has received.
+/// A consumer's cache of the newest cluster metadata that it has received.
 #[derive(Debug, Clone)]
 pub(crate) struct Metadata {
     /// `bootstrap.servers`.
@@ -134,16 +134,18 @@ impl Metadata {
         if self.refresh.is_due(requests, ctx)
             && let Some(broker) = self.any_broker(requests, ctx)
         {
-            // Kafka counts the backoff from the response, as the producer does. Recorded runs depend on this.
+            // The backoff starts when the request is sent, and recorded runs depend on this. Kafka, and the simulated
+            // producer, start it at the response.
             self.refresh.back_off(self.stale_refreshes, requests, ctx);
             requests.send(broker, 0, RequestBody::Metadata, ctx);
         }
     }
 
-    /// Stores the metadata of a response, unless they are older than the stored ones. In KRaft all partitions of an
-    /// image are as old as its offset, so no leader epoch goes back (KIP-320, `Metadata.updateLatestMetadata`).
+    /// Stores the metadata of a response, unless it is older than the cached metadata. In KRaft the offset of an image
+    /// dates all its partitions, so no leader epoch goes back (KIP-320, `Metadata.updateLatestMetadata`).
     ///
-    /// A response counts as new if leader epochs of `topics` have changed or, without topics, if the image is newer.
+    /// A response resets the backoff if a leader epoch of `topics` has changed or, without `topics`, if the image is
+    /// newer.
     pub(crate) fn update(&mut self, image: Arc<MetadataImage>, topics: Option<&[Arc<str>]>) {
         self.refresh.is_requested = false;
         let known = self.image();
@@ -170,8 +172,8 @@ impl Metadata {
         self.image.as_deref()
     }
 
-    /// The topic's id and number of partitions. A topic without partitions is about to be created. One that the
-    /// user may not describe has none: a member subscribes to it all the same.
+    /// Returns the topic's id and partition count, or `None` if it is unknown or still being created. A topic that the
+    /// user is not authorized to describe has 0 partitions, so that a member still subscribes to it.
     fn topic(&self, name: &str) -> Option<(TopicId, u16)> {
         let Some((id, state)) = self.image()?.topic(name) else {
             return Some((self.hidden(name)?, 0));
@@ -179,7 +181,7 @@ impl Metadata {
         (state.partitions > 0).then_some((id, state.partitions))
     }
 
-    /// The id of a topic that the user may not describe.
+    /// Returns the id of the topic with this name if the user is not authorized to describe it, and otherwise `None`.
     pub(crate) fn hidden(&self, name: &str) -> Option<TopicId> {
         self.image()?.hidden(name)
     }
@@ -194,8 +196,8 @@ impl Metadata {
         names.iter().any(|name| self.topic(name).is_some())
     }
 
-    /// The ids of those of these topics that exist, ascending, and the number of all their partitions. `None` if there
-    /// is none. A missing topic does not hold the others back (`AbstractPartitionAssignor.assign` skips it).
+    /// Returns the ids of the named topics that exist, ascending, and their total partition count. `None` if none
+    /// exists. A missing topic does not block the others (`AbstractPartitionAssignor.assign` skips it).
     pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
         let (mut topics, mut all) = (Vec::new(), 0);
         for (topic, partitions) in names.iter().filter_map(|name| self.topic(name)) {
@@ -205,7 +207,7 @@ impl Metadata {
         (!topics.is_empty()).then(|| (topics.into(), all))
     }
 
-    /// The index of a subscribed topic in `names`.
+    /// Returns the index of a subscribed topic in `names`, or 0 if it is not found.
     pub(crate) fn place_of(&self, topic: TopicId, names: &[Arc<str>]) -> usize {
         let is_it = |place: &usize| self.topic(&names[*place]).is_some_and(|(id, _)| id == topic);
         (1..names.len()).find(is_it).unwrap_or(0)

@@ -23,9 +23,9 @@ use crate::base::Micros;
 #[derive(Debug, Clone)]
 pub(crate) struct ClientConfig {
     pub(crate) kind: ClientKind,
-    /// `sasl.jaas.config`, and the certificate.
+    /// The client's credentials: `sasl.jaas.config`, and the certificate.
     pub(crate) login: Option<std::sync::Arc<crate::wire::Login>>,
-    /// `max.in.flight.requests.per.connection`. Only batches count.
+    /// `max.in.flight.requests.per.connection`. Only Produce requests count towards it.
     pub(crate) max_in_flight: usize,
     /// `request.timeout.ms`.
     pub(crate) request_timeout_us: Micros,
@@ -38,11 +38,11 @@ pub(crate) struct ClientConfig {
 /// The kind of client. Kafka's clients share one `NetworkClient`; the simulated ones differ in details.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ClientKind {
-    /// Sends batches immediately on a connection that was never lost. A lost connection is first tested with a Metadata
-    /// request, as Kafka's client does with ApiVersions, because each request with a batch counts as one of the batch's
-    /// attempts.
+    /// A producer sends batches immediately on a connection that was never lost. It first probes a lost connection with
+    /// a Metadata request, as Kafka's client does with ApiVersions, because each Produce request counts as an attempt
+    /// for its batches.
     Producer,
-    /// Sends any request on a closed connection, which opens it. Fetches and heartbeats are simply repeated. An
-    /// administrator does the same.
+    /// A consumer or admin client reopens a closed connection by sending any request on it. Fetches and heartbeats are
+    /// simply retried.
     Consumer,
 }

@@ -30,15 +30,15 @@ pub(crate) struct NetworkClient {
 #[derive(Debug, Clone, Copy, Default)]
 struct Connection {
     state: ConnectionState,
-    /// Losses since the last response.
+    /// The number of times that the connection was lost since the last response.
     failures: u32,
     /// When the connection was last opened.
     tried_at: Micros,
     /// End of the reconnect backoff.
     not_before: Micros,
-    /// End of the pause that the broker has asked for (KIP-219).
+    /// The end of the throttle time that the broker has imposed (KIP-219).
     throttled_until: Micros,
-    /// Whether a request without a response was sent (`acks=0`).
+    /// Whether a request that expects no response (`acks=0`) was sent on the connection.
     was_written: bool,
 }
 
@@ -53,9 +53,9 @@ impl Connection {
 /// State of a connection, in order of preference for a request that any broker can answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 enum ConnectionState {
-    /// A response has arrived.
+    /// A response has arrived on the connection.
     Open,
-    /// A request was sent.
+    /// A request was sent, but no response has arrived yet.
     Opening,
     #[default]
     Closed,
@@ -67,15 +67,15 @@ pub(crate) struct InFlightRequest {
     pub(crate) correlation: u32,
     pub(crate) to: BrokerId,
     pub(crate) api: Api,
-    /// The membership's round when the request was sent. Responses about partitions that were revoked since are
-    /// ignored.
+    /// The sender's round counter when the request was sent, to recognise stale responses. A consumer uses it to ignore
+    /// responses about partitions that were revoked since.
     pub(crate) round: u32,
     /// The event that recorded the request.
     pub(crate) cause: EventId,
     pub(crate) channel: Channel,
     sent_us: Micros,
     timeout_us: Micros,
-    /// Whether the request opens the connection, and so has the shorter timeout for that.
+    /// Whether the request opens the connection, and so is subject to the shorter connection setup timeout.
     opens: bool,
 }
 
@@ -104,13 +104,13 @@ impl NetworkClient {
         self.config.login = Some(login);
     }
 
-    /// Sets the `client.id` in its requests. An empty one is left out.
+    /// Sets the `client.id` that requests carry. An empty id is left out.
     pub(crate) fn with_client_id(mut self, id: &Arc<str>) -> Self {
         self.client_id = (!id.is_empty()).then(|| id.clone());
         self
     }
 
-    /// The wait before the next attempt, after `failures` earlier failures (`retry.backoff.ms`).
+    /// Returns the backoff before the next attempt, after `failures` earlier failures (`retry.backoff.ms`).
     pub(crate) fn retry_backoff(&self, failures: u32, ctx: &mut Ctx) -> Micros {
         self.config.retry.after(failures, ctx.random())
     }
@@ -141,7 +141,8 @@ impl NetworkClient {
         let opens = connection.state != ConnectionState::Open && is_answered_at_once;
         if connection.state == ConnectionState::Closed {
             connection.state = ConnectionState::Opening;
-            // A producer sets this only when it tests a lost connection. Kafka's also sets it for the first connection.
+            // A producer sets this only when it probes a lost connection. Kafka's producer also sets it for the first
+            // connection.
             if self.config.kind == ClientKind::Consumer || connection.failures > 0 {
                 connection.tried_at = now;
             }
@@ -166,13 +167,14 @@ impl NetworkClient {
         correlation
     }
 
-    /// A request in flight.
+    /// Returns the in-flight request with this correlation id, if there is one.
     pub(crate) fn find(&self, correlation: u32) -> Option<InFlightRequest> {
         let mut in_flight = self.in_flight.iter();
         in_flight.find(|request| request.correlation == correlation).copied()
     }
 
-    /// Removes and returns the request whose response has arrived. Returns `None` if the request was given up before.
+    /// Removes and returns the request whose response has arrived, and marks its connection as open. Returns `None` if
+    /// the request is no longer in flight.
     pub(crate) fn take(&mut self, correlation: u32) -> Option<InFlightRequest> {
         let is_it = |request: &InFlightRequest| request.correlation == correlation;
         let index = self.in_flight.iter().position(is_it)?;
@@ -182,9 +184,9 @@ impl NetworkClient {
         Some(asked)
     }
 
-    /// Deadline for the response. It is shorter for a request that opens a connection
-    /// (`ClusterConnectionStates.isConnectionSetupTimeout`): for a producer, as in Kafka, only until the connection is
-    /// open; for a consumer always.
+    /// Returns the deadline for the response. A request that opens a connection gets the shorter setup timeout
+    /// (`ClusterConnectionStates.isConnectionSetupTimeout`). A producer applies that only until the connection is open,
+    /// as in Kafka; a consumer always applies it.
     fn deadline(&self, request: &InFlightRequest) -> Micros {
         let is_open = self.connection(request.to, request.channel).state == ConnectionState::Open;
         let is_setup = request.opens && (self.config.kind == ClientKind::Consumer || !is_open);
@@ -212,7 +214,7 @@ impl NetworkClient {
         found.copied()
     }
 
-    /// Sets the timer for the next response that can become overdue.
+    /// Sets the request timeout timer to the earliest deadline of the requests in flight.
     pub(crate) fn watch_deadlines(&mut self, ctx: &mut Ctx) {
         let deadlines = self.in_flight.iter().map(|request| self.deadline(request));
         if let Some(next) = deadlines.min() {
@@ -270,8 +272,8 @@ impl NetworkClient {
         lost
     }
 
-    /// Pauses requests to a broker for `throttle_ms`, because the client is over its quota. A pause never gets shorter
-    /// (`NetworkClient.maybeThrottle`).
+    /// Holds back requests to a broker for `throttle_ms`, because the client is over its quota. An existing throttle is
+    /// never shortened (`NetworkClient.maybeThrottle`).
     pub(crate) fn throttle(&mut self, to: BrokerId, throttle_ms: u64, ctx: &mut Ctx) {
         let until = ctx.now().saturating_add(throttle_ms.saturating_mul(1_000));
         let connection = self.connections.or_default((to, Channel::Data));
@@ -281,13 +283,13 @@ impl NetworkClient {
         }
     }
 
-    /// Whether the end of a pause needs a timer here. A producer's sender has its own.
+    /// Whether the network client sets a timer for the end of throttling. A producer's sender has its own timer.
     fn wakes_after_throttling(&self) -> bool {
         self.config.kind == ClientKind::Consumer
     }
 
-    /// Handles the timer for the end of reconnect backoffs and pauses, and sets the next one. Returns whether the timer
-    /// was due.
+    /// Handles the timer for the end of reconnect backoffs and throttling, and sets the next one. Returns whether the
+    /// timer was due.
     pub(crate) fn on_reconnect_timer(&mut self, ctx: &mut Ctx) -> bool {
         let now = ctx.now();
         if !self.reconnect_alarm.rang(now) {
@@ -303,7 +305,7 @@ impl NetworkClient {
         true
     }
 
-    /// Whether a request of this kind is in flight. A producer's test of a lost connection does not count.
+    /// Whether a request of this kind is in flight. A producer's probe of a lost connection does not count.
     pub(crate) fn is_waiting(&self, api: Api) -> bool {
         let is_test = |to| self.config.kind == ClientKind::Producer && !self.is_ready(to);
         let mut in_flight = self.in_flight.iter();
@@ -343,12 +345,12 @@ impl NetworkClient {
         self.is_connected(to) || !self.is_ready(to) || self.connection(to, Channel::Data).was_written
     }
 
-    /// End of the broker's current pause, if the client is over its quota.
+    /// Returns when the broker stops throttling this client, or `None` if it is not throttling it now.
     pub(crate) fn throttled_until(&self, to: BrokerId, now: Micros) -> Option<Micros> {
         Some(self.connection(to, Channel::Data).throttled_until).filter(|until| *until > now)
     }
 
-    /// The latest end of all current pauses.
+    /// Returns when the last broker stops throttling this client, or `None` if none is throttling it now.
     pub(crate) fn last_throttled_until(&self, now: Micros) -> Option<Micros> {
         let until = self.connections.values().map(|c| c.throttled_until).max();
         until.filter(|until| *until > now)
@@ -359,7 +361,7 @@ impl NetworkClient {
         self.can_send(to, channel_of(api), now) && self.in_flight_to(to, api) == 0
     }
 
-    /// Returns the brokers that a consumer [cannot ask](Self::can_ask) with a request of this kind now.
+    /// Returns the brokers to which a consumer [cannot send](Self::can_ask) a request of this kind now.
     pub(crate) fn busy_brokers(&self, api: Api, now: Micros) -> BrokerSet {
         let channel = channel_of(api);
         let connections = self.connections.iter();
@@ -405,7 +407,8 @@ impl NetworkClient {
     }
 }
 
-/// The coordinator has a connection of its own, so that heartbeats do not wait behind a parked fetch.
+/// Returns the connection that a request of this kind uses. The coordinator has its own, so that heartbeats do not wait
+/// behind a parked fetch.
 fn channel_of(api: Api) -> Channel {
     match api {
         Api::JoinGroup

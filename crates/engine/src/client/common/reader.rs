@@ -1,9 +1,10 @@
-//! A small consumer without a group. It reads partitions of one topic with `read_committed`, as the restore consumer of
-//! Kafka Streams does, and as Connect and a schema registry read their topics (`KafkaBasedLog`). MirrorMaker chooses
-//! its isolation level.
+//! A minimal consumer without a group. It reads partitions of one topic with `read_committed`, as the restore consumer
+//! of Kafka Streams does, and as Connect and a schema registry read their topics (`KafkaBasedLog`). MirrorMaker chooses
+//! its own isolation level.
 //!
-//! If the log is cut under it, it goes back to where the logs diverge (KIP-320), as a `KafkaConsumer` with
-//! `auto.offset.reset=earliest` does. An owner that must not continue there asks [`Reader::take_truncated`].
+//! If the log is truncated below its position, it seeks back to where the logs diverge (KIP-320), as a `KafkaConsumer`
+//! with `auto.offset.reset=earliest` does. An owner that must not continue from there checks
+//! [`Reader::take_truncated`].
 
 use super::{divergent_offset, is_former_leader};
 use crate::base::{BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId, TopicId};
@@ -17,27 +18,28 @@ use std::sync::Arc;
 
 /// `fetch.max.wait.ms`.
 const MAX_WAIT_US: Micros = 500_000;
-/// A request without a response is given up after this time.
+/// The request timeout: a request that has no response after this time is abandoned.
 const TIMEOUT_US: Micros = 3_000_000;
 /// `retry.backoff.ms`.
 const BACKOFF_US: Micros = 100_000;
 
-/// The reader. It has at most one request in flight to each broker.
+/// A minimal consumer without a group, which reads partitions of one topic. It has at most one request in flight to
+/// each broker.
 #[derive(Debug, Clone)]
 pub(crate) struct Reader {
     topic: Arc<str>,
     bootstrap: Arc<[BrokerId]>,
     login: Option<Arc<Login>>,
     isolation: IsolationLevel,
-    /// Whether it reads for ever, and not only to the end of each cursor.
+    /// Whether the reader tails its partitions for ever, instead of stopping at the end offset of each cursor.
     follows: bool,
-    /// Whether its brokers are in the other region.
+    /// Whether the reader's brokers are in the other region.
     is_remote: bool,
     max_bytes: u32,
     image: Option<Arc<MetadataImage>>,
     is_stale: bool,
     pub(crate) cursors: Vec<Cursor>,
-    /// Broker, correlation id and deadline.
+    /// The broker, correlation id and deadline of each request in flight.
     asked: Vec<(BrokerId, u32, Micros)>,
     correlation: u32,
     /// No request is sent before this time.
@@ -45,16 +47,16 @@ pub(crate) struct Reader {
     alarm: Alarm,
 }
 
-/// The progress in one partition.
+/// A reader's position in one partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Cursor {
     pub(crate) index: u16,
     pub(crate) position: Offset,
-    /// Where to stop. Without one, the first response sets it to the end of the log.
+    /// The offset at which to stop. If `None`, the first response sets it to the log end offset.
     pub(crate) end: Option<Offset>,
     /// The leader epoch of the record before the position, if it was read.
     last_epoch: Option<LeaderEpoch>,
-    /// Whether the position has gone back since the owner last asked.
+    /// Whether log truncation has moved the position back since the last call of `take_truncated`.
     is_truncated: bool,
 }
 
@@ -74,7 +76,8 @@ pub(crate) struct ReadRecord {
 }
 
 impl Reader {
-    /// A reader that stops at the end of each of its cursors. `max_bytes` is `max.partition.fetch.bytes`.
+    /// Creates a reader that stops at the end offset of each partition that it is given. `max_bytes` is
+    /// `max.partition.fetch.bytes`.
     pub(crate) fn new(topic: Arc<str>, bootstrap: Arc<[BrokerId]>, max_bytes: u32) -> Self {
         Self {
             topic,
@@ -94,14 +97,14 @@ impl Reader {
         }
     }
 
-    /// A reader of the only partition of a topic, up to its present end.
+    /// Creates a reader for a topic with a single partition, which reads from the start to the current log end offset.
     pub(crate) fn to_the_end_of(topic: &str, bootstrap: Arc<[BrokerId]>) -> Self {
         let mut reader = Self::new(topic.into(), bootstrap, 1 << 20);
         reader.read(0, 0, None);
         reader
     }
 
-    /// A reader of a topic in the other region, for ever.
+    /// Creates a reader that tails a topic in the other region for ever.
     pub(crate) fn remote(topic: Arc<str>, bootstrap: Arc<[BrokerId]>, isolation: IsolationLevel) -> Self {
         Self {
             isolation,
@@ -117,7 +120,8 @@ impl Reader {
         self
     }
 
-    /// Reads a partition from an offset on. Like `seek()`, it has no leader epoch for that offset.
+    /// Starts reading a partition at `position`, up to `end` or else the log end offset. Like `seek()`, this leaves the
+    /// position without a leader epoch.
     pub(crate) fn read(&mut self, index: u16, position: Offset, end: Option<Offset>) {
         self.cursors.retain(|cursor| cursor.index != index);
         self.cursors.push(Cursor {
@@ -129,7 +133,8 @@ impl Reader {
         });
     }
 
-    /// The partitions in which it has noticed a truncation since the last call, each with its new position.
+    /// Returns the partitions in which the reader has detected log truncation since the last call, each with its new
+    /// position.
     pub(crate) fn take_truncated(&mut self) -> Vec<(u16, Offset)> {
         let cursors = self.cursors.iter_mut();
         cursors
@@ -245,7 +250,8 @@ impl Reader {
         }
     }
 
-    /// Handles such a message. Returns its records, without markers and aborted records.
+    /// Handles a response or a disconnect on the reader's connection. Returns the fetched records, without transaction
+    /// markers and aborted records.
     pub(crate) fn receive(&mut self, from: BrokerId, message: Message, now: Micros) -> Vec<ReadRecord> {
         let mut records = Vec::new();
         let Message::Response(response) = message else {
@@ -266,11 +272,11 @@ impl Reader {
             ResponseBody::Metadata(image) => {
                 let before = self.topic_id();
                 (self.image, self.is_stale) = (Some(image), false);
-                // The epochs of a topic that was made again say nothing about the old positions.
+                // The leader epochs of a recreated topic say nothing about the old positions.
                 if self.topic_id() != before {
                     self.cursors.iter_mut().for_each(|cursor| cursor.last_epoch = None);
                 }
-                // The topic or a leader may be missing. Then the next request follows at once.
+                // Pause briefly, because the next request would follow at once if the topic or a leader is missing.
                 self.not_before_us = self.not_before_us.max(now + BACKOFF_US / 10);
             }
             ResponseBody::Fetch(response) => {
@@ -312,8 +318,9 @@ impl Reader {
             (cursor.position, cursor.last_epoch, cursor.is_truncated) = (to.offset, to.leader_epoch, true);
             return;
         }
-        // The high watermark of a new leader can be behind records that were acknowledged. Kafka's clients wait for it
-        // in ListOffsets (KIP-207). And a log that has lost its end never reaches the old one.
+        // Stop at the log end offset, because a new leader's high watermark can be behind acknowledged records. Kafka's
+        // clients wait for it in ListOffsets (KIP-207). Also lower the end if the log was truncated, since it would
+        // never reach the old one.
         let end = cursor.end.map_or(fetched.log_end, |end| end.min(fetched.log_end));
         cursor.end = Some(end);
         let wanted = cursor.position..if self.follows { Offset::MAX } else { end };

@@ -1,5 +1,5 @@
-//! How a client notices that the log was cut under it (KIP-320). Its fetch names the leader epoch of the record before
-//! its position, and the leader answers with the end of that epoch if the logs differ.
+//! How a client detects log truncation (KIP-320). Its fetch carries the leader epoch of the record before its position,
+//! and if the logs diverge, the leader responds with the end offset of that epoch.
 
 use crate::base::{LeaderEpoch, OffsetAndMetadata};
 use crate::wire::FetchedPartition;
@@ -13,8 +13,9 @@ pub(crate) fn divergent_offset(fetched: &FetchedPartition) -> Option<OffsetAndMe
         .map(|end| OffsetAndMetadata::new(end.end_offset.min(fetched.fetch_offset), Some(end.epoch)))
 }
 
-/// Whether the leader of `leader_epoch` is older than the record before the client's position. Such a broker cannot
-/// judge the position, so the client needs newer metadata (`Metadata.updateLastSeenEpochIfNewer`).
+/// Whether a leader is stale: its `leader_epoch` is older than `last_epoch`, the epoch of the record before the
+/// client's position. Such a broker cannot validate the position, so the client needs newer metadata
+/// (`Metadata.updateLastSeenEpochIfNewer`).
 pub(crate) fn is_former_leader(leader_epoch: LeaderEpoch, last_epoch: Option<LeaderEpoch>) -> bool {
     Some(leader_epoch) < last_epoch
 }

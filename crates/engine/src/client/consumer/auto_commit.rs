@@ -1,9 +1,9 @@
 //! `enable.auto.commit`: the consumer commits by itself, inside `poll()`, before a rebalance and in `close()`
 //! (`ConsumerCoordinator.maybeAutoCommitOffsetsAsync`, `onJoinPrepare`, `close`).
 //!
-//! It commits positions, the ends of the records that *earlier* polls have returned. No record is lost if the
-//! application processes all of them before it polls again. Records that were processed since the last commit are read
-//! again after a crash. Other libraries also commit [during the work](AutoCommitWhen).
+//! It commits its positions, which are just past the records that *earlier* polls have returned. No record is lost if
+//! the application processes all of them before it polls again. Records that were processed since the last commit are
+//! read again after a crash. Other libraries also commit [during processing](AutoCommitWhen).
 
 use super::membership::MemberState;
 use super::owned::{Owned, PositionState};
@@ -22,15 +22,16 @@ pub(super) struct AutoCommit {
     last: LastCommit,
 }
 
-/// State of the last commit before partitions are revoked.
+/// The state of the final automatic commit before partitions are revoked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 enum LastCommit {
-    /// Not started.
+    /// The final commit has not started.
     #[default]
     Ahead,
-    /// Retried until `until`. The pending response may be that of an earlier commit.
+    /// The final commit is in progress, and is retried until `until`. Unless `is_sent`, a pending response belongs to
+    /// an earlier commit.
     Tried { until: Micros, is_sent: bool },
-    /// Stored, refused permanently, or given up.
+    /// The final commit has succeeded, failed permanently or timed out, or there was nothing to commit.
     Over,
 }
 
@@ -99,8 +100,8 @@ impl Consumer {
         true
     }
 
-    /// Restarts the interval after the assignment has changed (`ConsumerCoordinator.onJoinComplete`). The timer of
-    /// another library runs on from the consumer's start.
+    /// Restarts the auto-commit interval after the assignment has changed (`ConsumerCoordinator.onJoinComplete`). In
+    /// libraries that commit on a timer, the interval is not restarted.
     pub(super) fn restart_auto_commit(&mut self, now: Micros) {
         let auto = &mut self.auto;
         auto.last = LastCommit::Ahead;
@@ -110,8 +111,8 @@ impl Consumer {
         }
     }
 
-    /// Called by `poll()`: the application has finished all that earlier polls have returned, as far as the library
-    /// can tell.
+    /// Saves the current positions as committable, for libraries that commit only the records of earlier polls. Called
+    /// by `poll()`, when the library assumes that those records are processed.
     pub(super) fn note_polled(&mut self) {
         if self.config.auto_commit_when == AutoCommitWhen::OnTimerAfterPoll {
             for owned in &mut self.fetcher.owned {
@@ -120,7 +121,8 @@ impl Consumer {
         }
     }
 
-    /// What an automatic commit has for all owned partitions. Empty if the consumer is not a member.
+    /// Returns the offsets that an automatic commit would store for the owned partitions. Empty if the consumer has
+    /// subscribed but is not a member of its group.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
         let owned = self
             .fetcher
@@ -135,7 +137,8 @@ impl Consumer {
                 AutoCommitWhen::OnTimerAfterPoll => owned.before_poll,
                 AutoCommitWhen::InPoll | AutoCommitWhen::OnTimer => (owned.position, owned.position_epoch),
             };
-            // A timer commits only an offset behind a record, which has its epoch. Java also commits where it begins.
+            // Libraries with a timer commit only an offset that follows a consumed record, and so has an epoch. Java
+            // also commits the starting position.
             (when == AutoCommitWhen::InPoll || epoch.is_some()).then_some((owned.id, offset))
         };
         owned.filter_map(offset).collect()

@@ -38,8 +38,8 @@ impl Consumer {
         self.call_alarm.arm(until, ClientTimer::CallTimeout, ctx);
     }
 
-    /// When a member of a classic group leaves, unless its application polls before (KIP-62). Members with the consumer
-    /// protocol check this when a heartbeat is due.
+    /// Returns when a member of a classic group will leave it unless the application polls first (KIP-62), or `None` if
+    /// there is no such deadline. Members with the consumer protocol check this when a heartbeat is due.
     fn leaves_at(&self) -> Option<Micros> {
         let is_member =
             self.lifecycle == Lifecycle::Open && self.membership.generation.is_some() && self.modern.is_none();

@@ -11,18 +11,18 @@ use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 pub(super) struct SyncCommit {
     pub(super) offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     pub(super) deadline: Option<Micros>,
-    /// Whether it was sent, and its response is still to come.
+    /// Whether the commit request was sent and its response is pending.
     is_sent: bool,
 }
 
-/// How `commitSync()` has ended.
+/// The outcome of `commitSync()`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CommitResult {
-    /// `commitSync()` returns.
+    /// The offsets are stored, and `commitSync()` returns normally.
     Stored,
     /// `CommitFailedException`: the consumer is no longer a member. The new owners read the records again.
     Failed,
-    /// `RebalanceInProgressException`: it can commit after the rebalance
+    /// `RebalanceInProgressException`: the consumer can commit after the rebalance
     /// (`ConsumerCoordinator.sendOffsetCommitRequest`).
     Rebalancing,
     /// `TimeoutException`, after `default.api.timeout.ms`.
@@ -32,7 +32,7 @@ pub(crate) enum CommitResult {
 }
 
 impl Consumer {
-    /// `groupMetadata()`, as a commit without offsets.
+    /// Returns the consumer's `groupMetadata()`, in the form of an OffsetCommit request without offsets.
     #[must_use]
     pub fn group_metadata(&self) -> OffsetCommitRequest {
         OffsetCommitRequest {
@@ -59,19 +59,19 @@ impl Consumer {
         offsets.into_iter().map(with_epoch).collect()
     }
 
-    /// The application calls `commitSync(offsets)` with bare numbers, which have no leader epoch.
+    /// Starts `commitSync(offsets)` with plain offsets, which carry no leader epoch.
     pub(crate) fn commit_without_epochs(&mut self, offsets: Vec<(PartitionId, Offset)>) {
         self.commit_sync(Vec::new());
         self.commit.offsets = offsets.into_iter().map(|(id, offset)| (id, offset.into())).collect();
     }
 
-    /// The application calls `commitSync(offsets)` for records that it has got.
+    /// Starts `commitSync(offsets)` for records that the application has polled, adding their leader epochs.
     pub(crate) fn commit_sync(&mut self, offsets: Vec<(PartitionId, Offset)>) {
         self.commit = SyncCommit::default();
         self.commit_again(offsets);
     }
 
-    /// Like [`Consumer::commit_sync`], but a response to the last commit also counts for this one.
+    /// Like [`Consumer::commit_sync`], but a response to the previous commit also counts for this one.
     pub(crate) fn commit_again(&mut self, offsets: Vec<(PartitionId, Offset)>) {
         self.call = Some(Call::CommitSync);
         self.commit.offsets = self.with_epochs(offsets);
@@ -81,8 +81,8 @@ impl Consumer {
         self.membership.generation.is_some() || !self.is_subscribed
     }
 
-    /// Sends the commit, if possible. Returns `None` while the application has to wait; the coordinator's answer comes
-    /// as an [event](ConsumerEvent::CommitAnswered).
+    /// Continues `commitSync()`, and sends the request if possible. Returns `None` while the application has to wait;
+    /// the coordinator's response arrives as an [event](ConsumerEvent::CommitAnswered).
     pub(crate) fn continue_commit(&mut self, ctx: &mut Ctx) -> Option<CommitResult> {
         if !self.is_member_or_assigned() {
             return Some(CommitResult::Failed);
@@ -107,7 +107,7 @@ impl Consumer {
         None
     }
 
-    /// Remembers the partitions of the last commit, which a rebalance has refused.
+    /// Marks the partitions of the last commit, which failed because of a rebalance, to be committed later.
     pub(crate) fn defer_commit(&mut self) {
         for (partition, _) in &self.commit.offsets {
             if let Some(slot) = self.fetcher.slot(*partition) {
@@ -116,7 +116,7 @@ impl Consumer {
         }
     }
 
-    /// The stored offsets of the partitions whose commit was deferred. Empty during a rebalance.
+    /// Returns the processed offsets of the partitions whose commit was deferred. Empty during a rebalance.
     pub(crate) fn deferred_offsets(&self) -> Vec<(PartitionId, Offset)> {
         if self.membership.is_rebalancing() {
             return Vec::new();
@@ -125,7 +125,7 @@ impl Consumer {
         owed.map(|owned| (owned.id, owned.processed)).collect()
     }
 
-    /// Notes offsets that were committed without `commitSync()`: automatically, or in a transaction.
+    /// Records offsets that were committed without `commitSync()`: automatically, or in a transaction.
     pub(crate) fn note_committed(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)]) {
         for &(partition, OffsetAndMetadata { offset, .. }) in offsets {
             if let Some(slot) = self.fetcher.slot(partition) {
@@ -134,7 +134,8 @@ impl Consumer {
         }
     }
 
-    /// One attempt of `committed()`. The answer comes as an [event](ConsumerEvent::CommittedOffsets).
+    /// Sends one OffsetFetch request for `committed()`, if the coordinator is ready. The response arrives as an
+    /// [event](ConsumerEvent::CommittedOffsets).
     pub(crate) fn request_committed(&mut self, ctx: &mut Ctx) {
         if self.ready_coordinator(ctx.now()).is_some() {
             self.ask_coordinator(RequestBody::OffsetFetch(self.config.group.clone()), ctx);

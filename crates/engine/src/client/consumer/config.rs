@@ -8,19 +8,21 @@ use crate::client::defaults::ClientLibrary;
 use crate::wire::{IsolationLevel, OffsetSpec};
 use std::sync::Arc;
 
-/// `truncation.detection`: when a consumer notices that the log was cut (KIP-320).
+/// `truncation.detection`: when a consumer detects log truncation (KIP-320).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TruncationDetection {
-    /// The consumer uses no leader epochs.
+    /// The consumer uses no leader epochs, and so does not detect truncation.
     Never,
-    /// Also when it starts from a committed offset, as Java's consumer does.
+    /// The consumer detects truncation even when it starts from a committed offset, as Java's consumer does.
     Always,
-    /// Only below records that it has fetched itself. It neither commits a leader epoch nor uses a committed one.
+    /// The consumer detects only the truncation of records that it has fetched itself. It neither commits a leader
+    /// epoch nor uses a committed one.
     WhileRunning,
 }
 
 impl TruncationDetection {
-    /// What such a consumer keeps of an offset that it commits, or that it gets from the coordinator.
+    /// Returns an offset as the consumer commits it or takes it from the coordinator: unchanged for `Always`, and
+    /// otherwise without its leader epoch and metadata.
     pub(super) fn committed(self, offset: OffsetAndMetadata) -> OffsetAndMetadata {
         match self {
             Self::Always => offset,
@@ -125,19 +127,20 @@ config! {
         /// How many bytes of each partition an answer to a consumer has at most.
         #[setting(860, max.partition.fetch.bytes, Consumers, number(1, INT))]
         pub max_partition_fetch_bytes: u32 = 1_048_576,
-        /// `request.timeout.ms`, as that of the producers. So are the other settings without a name here.
+        /// `request.timeout.ms`. Its value comes from the producers' setting, as do the other shared client settings
+        /// that cannot be set here.
         pub request_timeout_us: Micros = 30_000_000,
         /// How long commitSync() tries before it throws a TimeoutException. The application then continues, and the
         /// next commit stores the offsets.
         #[setting(770, default.api.timeout.ms, Consumers, millis(1, HOUR_MS))]
         pub default_api_timeout_us: Micros = 60_000_000,
-        /// How long `close()` tries to commit and to leave: the `timeout` that the application hands to it.
+        /// How long `close()` tries to commit and to leave the group: the `timeout` that the application passes to it.
         pub close_timeout_us: Micros = 30_000_000,
-        /// `retry.backoff.ms`, doubled at each failure, by a random fifth more or less (KIP-580).
+        /// `retry.backoff.ms`, doubled at each failure, with 20% jitter (KIP-580).
         pub retry_backoff_us: Micros = 100_000,
         /// `retry.backoff.max.ms`.
         pub retry_backoff_max_us: Micros = 1_000_000,
-        /// `reconnect.backoff.ms`, doubled at each failure, by a random fifth more or less.
+        /// `reconnect.backoff.ms`, doubled at each failure, with 20% jitter.
         pub reconnect_backoff_us: Micros = 50_000,
         /// `reconnect.backoff.max.ms`.
         pub reconnect_backoff_max_us: Micros = 1_000_000,
@@ -160,8 +163,8 @@ config! {
         /// application stores each offset after its work, and only that is committed. The name is librdkafka's.
         #[setting(883, enable.auto.offset.store, Consumers, Switch)]
         pub auto_offset_store: bool = true,
-        /// Set for the consumer of Kafka Streams. It is assigned tasks: the partitions of one number, of all topics.
-        /// And it revokes them only after the application has had its turn to commit.
+        /// Whether this is the consumer of Kafka Streams. It is assigned tasks, each being the partitions with the same
+        /// number in all topics, and revokes them only after the application has had a chance to commit.
         pub has_tasks: bool = false,
         /// Whether `close()` of a member of a classic group sends LeaveGroup (`CloseOptions`).
         pub leaves_on_close: bool = true,
@@ -173,7 +176,7 @@ config! {
         /// for the name of the group. The cluster starts with this user, and with only the ACLs that it needs.
         #[setting(2255, group.sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
         pub user: Arc<str> = "".into(),
-        /// What the consumer shows to a secured listener. The world makes it from the user.
+        /// The credentials that the consumer presents to a secured listener. The `World` derives them from `user`.
         pub login: Option<Arc<crate::wire::Login>> = None,
         /// Whether the consumer adds its number to `group.instance.id`.
         pub numbers_instance_id: bool = true,
@@ -203,7 +206,7 @@ impl ConsumerConfig {
         }
     }
 
-    /// Whether its automatic commits take records that the application has got, but may not have finished.
+    /// Whether automatic commits can include records that the application has polled but not finished processing.
     #[must_use]
     pub fn commits_unfinished(&self) -> bool {
         self.auto_commit && self.auto_offset_store
@@ -215,7 +218,7 @@ impl ConsumerConfig {
         self.strategies.iter().all(|strategy| strategy.is_cooperative())
     }
 
-    /// The `group.instance.id` of the consumer with this number.
+    /// Returns the `group.instance.id` of the consumer with this number, or `None` if it is not a static member.
     pub(super) fn instance_of(&self, number: u8) -> Option<InstanceId> {
         let numbered = || format!("{}-{number}", self.instance_id).into();
         (!self.instance_id.is_empty()).then(|| {
@@ -227,7 +230,8 @@ impl ConsumerConfig {
         })
     }
 
-    /// Kafka's defaults, but for `auto.offset.reset`: a group that starts late would otherwise miss the first records.
+    /// Creates the settings for a consumer of `topic`. They are Kafka's defaults, except that `enable.auto.commit` is
+    /// off and `auto.offset.reset` is `earliest`, so that a group that starts late does not miss the first records.
     #[must_use]
     pub fn new(topic: &str) -> Self {
         Self {

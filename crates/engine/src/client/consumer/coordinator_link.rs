@@ -57,7 +57,8 @@ impl Consumer {
         }
     }
 
-    /// Like [`Consumer::lose_coordinator`], for a connection that is already closed.
+    /// Marks the coordinator as unknown if it is `broker`. Like [`Consumer::lose_coordinator`], but for a connection
+    /// that is already closed.
     pub(super) fn forget_coordinator(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         if self.coordinator.broker() == Some(broker) {
             self.coordinator.forget();

@@ -5,14 +5,15 @@ use crate::base::{Offset, PartitionId};
 use crate::wire::OffsetFetchResponse;
 use std::ops::Range;
 
-/// A result that has arrived, or a move of a position without records.
+/// An event that a consumer reports to its application: the result of a call, or a position that moved without any
+/// records.
 #[derive(Debug, Clone)]
 pub(crate) enum ConsumerEvent {
     /// The coordinator has answered `commitSync()`.
     CommitAnswered(CommitResult),
     /// The coordinator has sent the group's committed offsets.
     CommittedOffsets(OffsetFetchResponse),
-    /// These offsets have no record for the application.
+    /// The position has skipped these offsets, which hold no record for the application.
     Skipped(PartitionId, Range<Offset>),
     /// `auto.offset.reset` has set the position.
     PositionReset(PartitionId, Offset),

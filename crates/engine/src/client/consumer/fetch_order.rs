@@ -4,8 +4,8 @@ use super::owned::Owned;
 use crate::base::{BrokerId, ShortMap};
 use tiny_sort::stable::sort_by_key;
 
-/// The slots of the owned partitions, grouped by the broker that they are read from. So a poll does not visit the
-/// partitions of a broker that has a fetch in flight.
+/// The indexes of the owned partitions in fetch order, grouped by the broker that they are read from. A poll can thus
+/// skip the partitions of a broker that has a fetch in flight.
 #[derive(Debug, Clone, Default)]
 pub(super) struct FetchOrder {
     by_broker: ShortMap<BrokerId, Vec<usize>>,
@@ -14,7 +14,7 @@ pub(super) struct FetchOrder {
 }
 
 impl FetchOrder {
-    /// Groups the partitions by their read replica, and sorts each group by turn.
+    /// Groups the partitions by the broker that they are read from, and sorts each group into fetch order (`turn`).
     pub(super) fn new(owned: &[Owned]) -> Self {
         let mut slots: Vec<usize> = (0..owned.len()).collect();
         sort_by_key(&mut slots, |slot| owned[*slot].turn);
@@ -28,7 +28,7 @@ impl FetchOrder {
         order
     }
 
-    /// Returns each broker with its slots, ascending by broker.
+    /// Returns each broker with the indexes of its partitions, ascending by broker.
     pub(super) fn iter(&self) -> impl Iterator<Item = (BrokerId, &[usize])> {
         self.by_broker.iter().map(|(broker, slots)| (*broker, &slots[..]))
     }

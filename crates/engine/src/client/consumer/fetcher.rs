@@ -34,7 +34,7 @@ struct Completed {
 /// `max.partition.fetch.bytes` limits.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
-    /// Ascending by partition. A partition's index in this list is its slot.
+    /// The owned partitions, ascending. A partition's index in this list is called its slot.
     pub(super) owned: Vec<Owned>,
     completed: VecDeque<Completed>,
     turns: u64,
@@ -71,7 +71,8 @@ impl Fetcher {
         std::mem::take(&mut self.owned)
     }
 
-    /// Groups the partitions by broker again. It must be called before the next fetch if a read replica has changed.
+    /// Rebuilds the fetch order, which groups the partitions by broker. Must be called before the next fetch if a read
+    /// replica has changed.
     pub(super) fn regroup(&mut self) {
         self.order = FetchOrder::new(&self.owned);
     }
@@ -80,12 +81,14 @@ impl Fetcher {
         self.owned.binary_search_by_key(&partition, |owned| owned.id).ok()
     }
 
-    /// The partition's slot, if the partition was already owned in the round `asked`, in which a request was sent.
+    /// Returns the partition's slot if the consumer already owned it in the assignment round `asked`, in which a
+    /// request was sent. `None` means that the response is stale.
     pub(super) fn slot_since(&self, partition: PartitionId, asked: u32) -> Option<usize> {
         self.slot(partition).filter(|slot| self.owned[*slot].since <= asked)
     }
 
-    /// Updates leaders and epochs from the metadata. The backoff and the preferred replica of the old leader end.
+    /// Updates each partition's leader and leader epoch from the metadata. A change clears the partition's backoff and
+    /// preferred read replica.
     pub(super) fn follow_leaders(&mut self, image: &MetadataImage) {
         for owned in &mut self.owned {
             let state = image.partitions.get(&owned.id);
@@ -191,7 +194,7 @@ impl Fetcher {
         (left < max_records).then_some((max_records - left, why))
     }
 
-    /// Like [`Fetcher::collect`], from the buffer of one partition.
+    /// Like [`Fetcher::collect`], but takes records only from the buffer of one partition.
     pub(super) fn collect_from(
         &mut self,
         (slot, max_records): (usize, u32),
@@ -229,7 +232,7 @@ impl Owned {
             && self.paused_until <= now
     }
 
-    /// Returns what a fetch asks of this partition now.
+    /// Builds this partition's entry in a Fetch request.
     fn request(&self, config: &ConsumerConfig, ctx: &Ctx) -> FetchPartition {
         // Before KIP-320, consumers did not send the epoch of the last fetched record.
         let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
@@ -299,7 +302,7 @@ impl Consumer {
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
             let is_stale = owned.fetched != owned.position || owned.place != PositionState::Known;
-            // Only a response for the present position may move it ("the fetched offset does not match the current
+            // Only a response for the current position may move it ("the fetched offset does not match the current
             // offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
             match fetched.error {
@@ -334,6 +337,8 @@ impl Consumer {
                     if error.is_refusal() {
                         self.refuse_topic(AclOperation::Read, fetched.partition.topic, ctx);
                     }
+                    // `UNKNOWN_LEADER_EPOCH` only means that the broker's metadata is behind, so the consumer retries
+                    // at the same replica.
                     if error != ErrorCode::UnknownLeaderEpoch {
                         self.fetcher.owned[slot].clear_preferred(ctx);
                     }

@@ -1,4 +1,5 @@
-//! Offsets without a record for the application: markers, aborted records, and gaps of compaction (`CompletedFetch`).
+//! Offsets without a record for the application: transaction markers, aborted records, and gaps left by compaction
+//! (`CompletedFetch`).
 
 use super::ConsumerEvent;
 use super::owned::Owned;
@@ -13,7 +14,7 @@ use std::collections::VecDeque;
 pub(super) struct Aborted(pub(super) Vec<AbortedTransaction>);
 
 impl Aborted {
-    /// Whether the batch belongs to one of them. The broker sends such batches, and the client drops them.
+    /// Whether the batch belongs to an aborted transaction. The broker sends such batches, and the client drops them.
     #[inline]
     pub(super) fn has(&self, entry: &LogEntry, ctx: &Ctx) -> bool {
         self.0.iter().any(|aborted| aborted.contains(entry)) && !ctx.has_bug(Bug::AbortedDelivered)
@@ -32,7 +33,8 @@ impl Owned {
         }
     }
 
-    /// Counts the skipped offsets behind the last record as processed, once that record is. Returns whether it has.
+    /// Advances `processed` over the skipped offsets that follow the last returned record, once that record is
+    /// processed. Returns whether it moved.
     pub(super) fn catch_up(&mut self) -> bool {
         let has_moved = self.skipped_from.take_if(|from| *from == self.processed).is_some();
         if has_moved {

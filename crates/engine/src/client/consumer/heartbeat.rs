@@ -1,5 +1,5 @@
-//! Heartbeats: Kafka's second thread (`AbstractCoordinator.HeartbeatThread`). They continue while the application
-//! works, unless it has the only thread.
+//! Heartbeats, which Kafka sends from a background thread (`AbstractCoordinator.HeartbeatThread`). They continue while
+//! the application processes records, unless the library has only one thread.
 
 use super::Consumer;
 use super::membership::MemberState;
@@ -53,6 +53,7 @@ impl Consumer {
             return;
         }
         let now = ctx.now();
+        // A coordinator that has not responded for a whole session timeout may be gone, so look it up again.
         if now >= self.membership.heard_at + self.config.session_timeout_us
             && let Some(broker) = self.coordinator.broker()
         {
@@ -94,7 +95,7 @@ impl Consumer {
                 self.membership.heard_of_coordinator(ctx.now());
                 self.coordinator.succeeded();
             }
-            // The coordinator has not counted it, so the session runs out on both sides.
+            // The coordinator has not counted this heartbeat, so the session expires on both sides.
             ErrorCode::GroupAuthorizationFailed => self.on_group_refusal(Api::Heartbeat, error, ctx),
             // The member has already joined again.
             ErrorCode::RebalanceInProgress if self.membership.state != MemberState::Stable => {}

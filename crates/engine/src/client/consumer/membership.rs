@@ -7,18 +7,18 @@ use std::sync::Arc;
 /// A member's progress towards its next generation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum MemberState {
-    /// In no generation.
+    /// The member has not joined, or has to join again.
     Unjoined,
-    /// JoinGroup is sent (`PREPARING_REBALANCE`).
+    /// The member has sent JoinGroup (`PREPARING_REBALANCE`).
     Joining,
-    /// SyncGroup is sent (`COMPLETING_REBALANCE`).
+    /// The member has sent SyncGroup (`COMPLETING_REBALANCE`).
     Syncing,
-    /// Has its assignment.
+    /// The member has its assignment.
     Stable,
 }
 
-/// A response that waits for the next `poll()`, because the application is working (`AbstractCoordinator`: the
-/// heartbeat thread is silent during a rebalance).
+/// A JoinGroup or SyncGroup response that is deferred until the next `poll()`, because the application is processing
+/// records (`AbstractCoordinator`: the heartbeat thread is idle during a rebalance).
 #[derive(Debug, Clone)]
 pub(super) enum Held {
     Joined(JoinGroupResponse),
@@ -30,12 +30,12 @@ pub(super) enum Held {
 pub(super) enum GroupMetadata {
     #[default]
     Old,
-    /// The response to JoinGroup is held until they come.
+    /// The leader has requested the metadata, and defers the JoinGroup response until it arrives.
     Asked,
     Fresh,
 }
 
-/// The state of a membership.
+/// A consumer's state as a member of its group.
 #[derive(Debug, Clone)]
 pub(super) struct Membership {
     pub(super) state: MemberState,
@@ -50,17 +50,18 @@ pub(super) struct Membership {
     pub(super) assigned_in: Option<u32>,
     pub(super) held: Option<Held>,
     pub(super) group_metadata: GroupMetadata,
-    /// Whether FindCoordinator was last refused for a missing permission. `poll()` then does not get to the records.
+    /// Whether the last FindCoordinator failed with an authorization error. `poll()` then returns no records.
     pub(super) is_shut_out: bool,
-    /// Whether `assigned` takes tasks away, and is not taken over yet.
+    /// Whether `assigned` revokes Kafka Streams tasks and has not been applied yet.
     pub(super) is_revoking: bool,
-    /// Counts the assignments. A response to a request of an earlier round may be about partitions that were revoked
-    /// since.
+    /// A counter of assignment changes. A response to a request of an earlier round may be about partitions that were
+    /// revoked since.
     pub(super) round: u32,
     /// Whether the next `poll()` has to join, and the event that caused this.
     rejoin: bool,
     rejoin_why: EventId,
-    /// Only for the group's leader: number of partitions when it computed the assignment.
+    /// The number of subscribed partitions when this member computed the assignment as the group's leader; `None` for
+    /// other members.
     pub(super) shared_partitions: Option<u16>,
     /// Number of the current heartbeat timer. Older timers are ignored.
     pub(super) heartbeats: u32,
@@ -95,7 +96,7 @@ impl Default for Membership {
 }
 
 impl Membership {
-    /// Like [`Membership::default`], for a static member if `instance` is set.
+    /// Creates a membership that has not joined yet. The member is static if `instance` is set.
     pub(super) fn new(instance: Option<InstanceId>) -> Self {
         Self {
             instance,
@@ -103,7 +104,8 @@ impl Membership {
         }
     }
 
-    /// Between JoinGroup and the assignment (`AbstractCoordinator.rebalanceInProgress`).
+    /// Whether the member has sent JoinGroup and is still waiting for its assignment
+    /// (`AbstractCoordinator.rebalanceInProgress`).
     pub(super) fn is_rebalancing(&self) -> bool {
         matches!(self.state, MemberState::Joining | MemberState::Syncing)
     }

@@ -1,12 +1,12 @@
-//! Kafka's consumer (`KafkaConsumer`): membership of its group, fetching, positions and commits.
+//! Kafka's consumer (`KafkaConsumer`): group membership, fetching, positions and commits.
 //!
 //! In Kafka the application's thread calls the consumer, and a second thread sends heartbeats. Most things therefore
-//! happen *inside* `poll()`, and none of them while the application works: a rebalance waits until the records in hand
-//! are processed. Here no call blocks. The application says which call its thread is in, and continues that call
-//! after every input.
+//! happen *inside* `poll()`, and none of them while the application is processing: a rebalance waits until the polled
+//! records are processed. Here no call blocks. The application says which call its thread is in, and continues that
+//! call after every input.
 //!
-//! **Invariant:** the consumer knows no application. It assigns and revokes partitions only during `poll()`, unless
-//! it has the [quirk](quirks) of another library.
+//! **Invariant:** the consumer does not depend on any application. It assigns and revokes partitions only during
+//! `poll()`, unless it has the [quirk](quirks) of another library.
 
 mod auto_commit;
 mod call_timeout;
@@ -68,17 +68,18 @@ pub struct Consumer {
     requests: NetworkClient,
     metadata: Metadata,
     coordinator: CoordinatorLookup,
-    /// For the end of the coordinator's backoff.
+    /// The timer for the end of the backoff before the next request about the coordinator.
     coordinator_alarm: Alarm,
-    /// Whether it takes part in its group. Otherwise its partitions come from `assign()`.
+    /// Whether the consumer has subscribed, and so is managed by its group. Otherwise its partitions come from
+    /// `assign()`.
     is_subscribed: bool,
     membership: Membership,
-    /// Set with `group.protocol=consumer`.
+    /// The membership state for the consumer protocol (`group.protocol=consumer`); `None` with the classic protocol.
     modern: Option<Modern>,
     fetcher: Fetcher,
     /// The call that the application's thread is in; `None` while it does something else.
     call: Option<Call>,
-    /// For the timeouts of calls.
+    /// The timer for the timeouts of `commitSync()` and `close()`, and for `max.poll.interval.ms`.
     call_alarm: Alarm,
     /// When `poll()` last returned.
     polled_at: Micros,
@@ -122,8 +123,8 @@ impl Consumer {
         }
     }
 
-    /// The consumer's settings.
     #[must_use]
+    #[allow(missing_docs)] // A plain getter.
     pub fn config(&self) -> &Arc<ConsumerConfig> {
         &self.config
     }
@@ -134,18 +135,18 @@ impl Consumer {
         &self.client_id
     }
 
-    /// The consumer's copy of the cluster's metadata.
+    /// The consumer's cached cluster metadata.
     pub(crate) fn metadata(&self) -> &Metadata {
         &self.metadata
     }
 
-    /// The consumer's process has started.
+    /// Records that the consumer's process has started, and requests metadata.
     pub(crate) fn start(&mut self, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::ConsumerStarted);
         self.metadata.request_update();
     }
 
-    /// Whether there is something to read. The tasks of Kafka Streams need all their topics.
+    /// Whether the metadata has a subscribed topic to read. A Kafka Streams consumer needs all of its topics.
     fn has_topics(&self) -> bool {
         if self.config.has_tasks {
             self.metadata.knows(&self.config.topics)
@@ -154,8 +155,9 @@ impl Consumer {
         }
     }
 
-    /// Does what needs no call: refreshes the metadata, finds the coordinator, sends heartbeats, and ends a `close()`
-    /// that has timed out. Call it after every input. Returns whether the current call can continue.
+    /// Does the work that needs no call from the application: refreshes the metadata, finds the coordinator, sends
+    /// heartbeats, and ends a `close()` that has timed out. Call it after every input. Returns whether the
+    /// application's current call can continue.
     pub(crate) fn run_background(&mut self, ctx: &mut Ctx) -> bool {
         if self.lifecycle == Lifecycle::Closed {
             return false;
@@ -182,7 +184,7 @@ impl Consumer {
         if let ResponseBody::SaslAuthenticate(_) = response.body {
             return self.on_authentication_failed(response.correlation, ctx);
         }
-        // A response to a request that was given up is ignored.
+        // Ignore a response to a request that is no longer in flight.
         let Some(asked) = self.requests.take(response.correlation) else {
             return;
         };
@@ -230,7 +232,7 @@ impl Consumer {
             return;
         };
         self.membership.notice_partitions(partitions, ctx.cause());
-        // A subscription has the ids of its topics here, so the member must tell the group of a new one.
+        // Subscriptions list topic ids here, so the member must tell the group when a new topic appears.
         if before.is_some_and(|(known, _)| topics.iter().any(|topic| !known.contains(topic))) {
             match &mut self.modern {
                 Some(modern) => modern.is_full = true,
@@ -276,7 +278,7 @@ impl Consumer {
         self.on_lost(&lost, ctx);
     }
 
-    /// Handles lost requests. They are repeated later, at the same broker or at another.
+    /// Handles requests that were lost with their connection. They are retried later, at the same broker or another.
     fn on_lost(&mut self, lost: &[InFlightRequest], ctx: &mut Ctx) {
         for request in lost {
             self.metadata.request_update();
@@ -293,14 +295,14 @@ impl Consumer {
         }
     }
 
-    /// Announces `close()`. The application may still commit. Then it calls [`Consumer::close`].
+    /// Marks the consumer as about to close. The application may still commit, and then calls [`Consumer::close`].
     pub(crate) fn prepare_close(&mut self) {
         if self.lifecycle == Lifecycle::Open {
             self.lifecycle = Lifecycle::Stopping;
         }
     }
 
-    /// The consumer's process is killed. It sends no requests and finishes nothing.
+    /// Stops the consumer abruptly, because its process was killed. It sends no more requests and finishes nothing.
     pub(crate) fn kill(&mut self) {
         self.membership.round += 1;
         self.fetcher.give_up();

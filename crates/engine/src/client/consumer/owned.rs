@@ -7,7 +7,7 @@ use crate::wire::OffsetSpec;
 /// Whether the start position of a partition is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PositionState {
-    /// Not looked up yet: the group may have a committed offset.
+    /// The position has not been looked up yet: the group may have a committed offset.
     Unknown,
     /// There is no committed offset, or it is not in the log: `auto.offset.reset` decides.
     Reset,
@@ -19,17 +19,17 @@ pub(super) enum PositionState {
 #[derive(Debug, Clone)]
 pub(super) struct Owned {
     pub(super) id: PartitionId,
-    /// The membership's round in which the partition was assigned. Responses to requests of earlier rounds do not
-    /// apply.
+    /// The assignment round (`Membership::round`) in which the partition was assigned. Responses to requests of earlier
+    /// rounds do not apply.
     pub(super) since: u32,
     pub(super) leader: Option<BrokerId>,
     pub(super) leader_epoch: LeaderEpoch,
-    /// The follower that it reads from, in place of the leader.
+    /// The preferred read replica: the follower that the consumer reads from instead of the leader.
     pub(super) preferred: Option<PreferredReplica>,
     pub(super) place: PositionState,
-    /// Whether it has ever had a position.
+    /// Whether the partition has had a position since it was assigned.
     pub(super) was_placed: bool,
-    /// Reset position that the application has requested; `None` for that of `auto.offset.reset`.
+    /// The offset reset that the application has requested, or `None` to follow `auto.offset.reset`.
     pub(super) reset: Option<OffsetSpec>,
     /// The next offset to hand to the application.
     pub(super) position: Offset,
@@ -45,18 +45,19 @@ pub(super) struct Owned {
     pub(super) processed_epoch: Option<LeaderEpoch>,
     /// `position` and its epoch when `poll()` was last called. Only for `auto.commit.when=on-timer-after-poll`.
     pub(super) before_poll: (Offset, Option<LeaderEpoch>),
-    /// The offset after the last record that was handed out, if the position has moved on from there.
+    /// The offset after the last returned record, if the position has since skipped offsets without records.
     pub(super) skipped_from: Option<Offset>,
     pub(super) committed: Option<Offset>,
     /// Whether processed records wait for a commit, because a rebalance has delayed it or workers have finished them.
     pub(super) owes_commit: bool,
     pub(super) high_watermark: Offset,
     pub(super) last_stable: Offset,
-    /// Whether a response has told these two.
+    /// Whether a fetch response has reported `high_watermark` and `last_stable`.
     pub(super) knows_end: bool,
-    /// Since when its task has records of other partitions, and none of this one.
+    /// The time since which the partition's Kafka Streams task has had records from other partitions, but none from
+    /// this one.
     pub(super) idle_since: Option<Micros>,
-    /// Order of the partitions in a fetch: those that returned records most recently come last.
+    /// The partition's sort key in a fetch: partitions that returned records most recently come last.
     pub(super) turn: u64,
     /// End of the backoff after an error.
     pub(super) retry_at: Micros,
@@ -95,12 +96,12 @@ impl Owned {
         }
     }
 
-    /// Continues to read at `offset`, without a leader epoch.
+    /// Sets the position to `offset`, without a leader epoch.
     pub(super) fn seek(&mut self, offset: Offset) {
         self.seek_with_epoch(offset.into());
     }
 
-    /// Continues to read at an offset. If it has a leader epoch, the next fetch compares that with the leader's log.
+    /// Sets the position. If the offset has a leader epoch, the next fetch validates it against the leader's log.
     pub(super) fn seek_with_epoch(
         &mut self,
         OffsetAndMetadata {
@@ -115,7 +116,8 @@ impl Owned {
         (self.before_poll, self.skipped_from) = ((offset, leader_epoch), None);
     }
 
-    /// The leader epoch of the record before `offset`, if the application or the position is there.
+    /// Returns the leader epoch of the record before `offset`. It is known only if `offset` equals `processed`,
+    /// `position` or `before_poll`.
     pub(super) fn epoch_before(&self, offset: Offset) -> Option<LeaderEpoch> {
         let known = [
             (self.processed, self.processed_epoch),
@@ -129,7 +131,6 @@ impl Owned {
 /// A snapshot of a partition that a consumer owns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OwnedPartition {
-    /// Topic and index of the partition.
     pub partition: PartitionId,
     /// The next offset to hand to the application; 0 until the consumer knows where to start.
     pub position: Offset,
@@ -137,17 +138,19 @@ pub struct OwnedPartition {
     pub processed: Offset,
     /// The group's committed offset, if this consumer has fetched or committed one.
     pub committed: Option<Offset>,
-    /// The broker that it fetches from: the leader, or the preferred read replica.
+    /// The broker that the consumer fetches from: the leader, or the preferred read replica. `None` while there is no
+    /// leader.
     pub read_replica: Option<BrokerId>,
     /// The high watermark in the last response.
     pub high_watermark: Offset,
     /// The leader epoch of the last fetched record, or else that of the start position, if it has one.
     pub last_epoch: Option<LeaderEpoch>,
-    /// Records fetched and not yet processed.
+    /// The number of records that are fetched but not yet processed.
     pub buffered: u64,
     /// Whether the start position is known.
     pub is_placed: bool,
-    /// Identifies the assignment. It changes if the consumer loses the partition and gets it again.
+    /// The assignment round in which the consumer got the partition. It changes if the consumer loses the partition and
+    /// gets it again.
     pub since: u32,
 }
 

@@ -1,4 +1,4 @@
-//! `poll()`, in its three parts: the group, the positions, the records (`KafkaConsumer.poll`).
+//! `poll()`, in its three phases: joining the group, updating positions, and returning records (`KafkaConsumer.poll`).
 
 use super::Consumer;
 use super::membership::MemberState;
@@ -9,7 +9,7 @@ use crate::node::Ctx;
 use crate::trace::Fact;
 use std::collections::VecDeque;
 
-/// A call of the consumer in which the application's thread waits.
+/// A blocking consumer call that the application's thread can be in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Call {
     /// `poll()`.
@@ -24,9 +24,9 @@ pub(crate) enum Call {
 #[derive(Debug, Clone)]
 pub(crate) struct RecordRange {
     pub(crate) partition: PartitionId,
-    /// The partition's [slot](Consumer::slot), or [`RecordRange::NO_SLOT`].
+    /// The partition's index among the owned partitions (its [slot](Consumer::slot)), or [`RecordRange::NO_SLOT`].
     pub(crate) slot: usize,
-    /// The offset after the record that was returned before these, or else where the consumer began.
+    /// The offset after the previously returned record of the partition, or the start position if there is none.
     pub(crate) follows: Offset,
     pub(crate) entry: LogEntry,
     pub(crate) from: u32,
@@ -34,7 +34,8 @@ pub(crate) struct RecordRange {
 }
 
 impl RecordRange {
-    /// The slot of records that move no offset of the consumer: their partition is gone, or workers have them.
+    /// The slot of records whose processing advances no offset of the consumer, because their partition is no longer
+    /// owned or worker threads have them.
     pub(crate) const NO_SLOT: usize = usize::MAX;
 }
 
@@ -44,18 +45,19 @@ impl Consumer {
         self.call
     }
 
-    /// Notes where the application's thread is. No timeout starts or ends.
+    /// Sets the call that the application's thread is in, without starting or ending any timeout.
     pub(crate) fn set_call(&mut self, call: Option<Call>) {
         self.call = call;
     }
 
-    /// The application calls `poll()`.
+    /// Records that the application's thread has entered `poll()`.
     pub(crate) fn enter_poll(&mut self) {
         self.call = Some(Call::Poll);
         self.commit.deadline = None;
     }
 
-    /// The application gets its thread back. It must poll again within `max.poll.interval.ms`.
+    /// Ends the current call and returns control to the application, which must poll again within
+    /// `max.poll.interval.ms`.
     pub(crate) fn return_from_call(&mut self, ctx: &mut Ctx) {
         self.call = None;
         self.reset_poll_timer(ctx.now());
@@ -73,7 +75,8 @@ impl Consumer {
         (self.is_busy() && self.config.has_poll_limit).then_some(deadline)
     }
 
-    /// Joins the group, and takes over an assignment. Returns whether the consumer may read.
+    /// Runs the group phase of `poll()`: joins the group if needed, and applies a new assignment. Returns whether the
+    /// consumer may read records.
     pub(crate) fn poll_group(&mut self, ctx: &mut Ctx) -> bool {
         self.read_held(ctx);
         if self.lifecycle != Lifecycle::Open {
@@ -93,16 +96,18 @@ impl Consumer {
         }
         match self.membership.state {
             _ if self.membership.is_shut_out => false,
-            // Records after its last commit would come again (`maybeMarkPartitionsPendingRevocation`).
+            // An eager member stops reading once its final commit has begun, because later records would be processed
+            // twice (`maybeMarkPartitionsPendingRevocation`).
             MemberState::Stable => self.config.is_cooperative() || !self.auto.has_begun_last(),
             _ => self.config.is_cooperative() && self.membership.generation.is_some(),
         }
     }
 
-    /// Carries out seeks, commits with `enable.auto.commit`, and requests the positions that are missing.
+    /// Runs the position phase of `poll()`: applies seeks, commits with `enable.auto.commit`, and requests the
+    /// positions that are missing.
     ///
     /// # Errors
-    /// A partition that needs a reset, with `auto.offset.reset=none`: `poll()` throws.
+    /// Returns a partition that needs a reset although `auto.offset.reset=none`, so that `poll()` throws.
     pub(crate) fn poll_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         if !self.seeks.is_empty() {
             self.carry_out_seeks(ctx);
@@ -112,14 +117,15 @@ impl Consumer {
         self.look_up_positions(ctx)
     }
 
-    /// Hands out at most `most` records, and returns whether there were any. The next fetches are sent first, so that
-    /// they run while the application works.
+    /// Moves at most `most` buffered records to `into`, and returns whether there were any. Also sends the next
+    /// fetches, so that they run while the application processes the records.
     pub(crate) fn poll_records(&mut self, most: u32, into: &mut VecDeque<RecordRange>, ctx: &mut Ctx) -> bool {
         let polled = self.fetcher.collect(most, into, &mut self.events, ctx);
         self.end_poll(polled, ctx)
     }
 
-    /// `polled` is the number of records that were handed out, and the event of their fetch.
+    /// Finishes `poll()` by tracing its result and sending the next fetches. `polled` is the number of returned records
+    /// and the event of their fetch. Returns whether there were any.
     #[inline]
     pub(super) fn end_poll(&mut self, polled: Option<(u32, EventId)>, ctx: &mut Ctx) -> bool {
         if let Some((records, fetched)) = polled {

@@ -13,7 +13,8 @@ use crate::wire::{
 };
 
 impl Consumer {
-    /// Requests the positions that are missing. Fails with a partition that needs a reset and may not have one.
+    /// Requests the positions that are missing. Fails with a partition that needs a reset although
+    /// `auto.offset.reset=none`.
     pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         if self
             .fetcher
@@ -46,7 +47,7 @@ impl Consumer {
             }
             return;
         }
-        // Such a partition may have a committed offset, so it must not be reset.
+        // An unauthorized partition may have a committed offset, so it must not be reset.
         let is_hidden =
             |owned: &&Owned| owned.place == PositionState::Unknown && answer.unauthorized.contains(&owned.id);
         if let Some(hidden) = self.fetcher.owned.iter().find(is_hidden) {
@@ -124,7 +125,8 @@ impl Consumer {
         Err(partition)
     }
 
-    /// Keeps a position that is out of range, after `poll()` has thrown. Returns whether the partition had one.
+    /// Makes a partition's out-of-range position valid again, after `poll()` has thrown. Returns whether the partition
+    /// had a position.
     pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
         let mut owned = self.fetcher.owned.iter_mut();
         let placed = owned.find(|owned| owned.id == partition && owned.was_placed);
@@ -144,12 +146,12 @@ impl Consumer {
                 self.refuse_topic(AclOperation::Read, listed.partition.topic, ctx);
                 self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
             } else if listed.offset == UNKNOWN_OFFSET {
-                // No record is young enough. The client takes that for a lost response (`OffsetFetcher`,
-                // `SubscriptionState.setNextAllowedRetry`), and may miss records until it asks again.
+                // No record has a recent enough timestamp. The client treats that like a lost response
+                // (`OffsetFetcher`, `SubscriptionState.setNextAllowedRetry`), and may miss records until it retries.
                 self.fetcher.back_off(slot, self.config.request_timeout_us, ctx);
             } else if listed.error == ErrorCode::None {
                 let offset = listed.offset;
-                // Otherwise the application has requested the reset (`seekToEnd`).
+                // Report only a reset by `auto.offset.reset`, not one that the application has requested (`seekToEnd`).
                 if owned.reset.is_none() {
                     self.events
                         .push_back(ConsumerEvent::PositionReset(listed.partition, offset));

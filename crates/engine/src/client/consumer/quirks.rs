@@ -8,21 +8,22 @@ use crate::wire::Api;
 /// `auto.commit.when`: when `enable.auto.commit` commits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AutoCommitWhen {
-    /// Only inside `poll()`, so never during the work on a record.
+    /// The consumer commits only inside `poll()`, so never while a record is being processed.
     InPoll,
-    /// By a timer, also during the work on a record.
+    /// The consumer commits on a timer, even while a record is being processed.
     OnTimer,
-    /// By a timer, but only the records of the polls before the last one.
+    /// The consumer commits on a timer, but only the records of the polls before the latest one.
     OnTimerAfterPoll,
 }
 
 impl Consumer {
-    /// Whether no heartbeat can be sent now, because the only thread works on a record.
+    /// Whether no heartbeat can be sent now, because the library's only thread is processing a record.
     pub(super) fn is_silent(&self) -> bool {
         self.config.heartbeats_between_records && self.call.is_none()
     }
 
-    /// Called between two records. Returns whether the application must wait for a heartbeat first.
+    /// Enters a heartbeat call if the library sends heartbeats between records and one is due or in flight. Returns
+    /// whether the application must wait for it before the next record.
     pub(crate) fn stops_for_heartbeat(&mut self) -> bool {
         let stops = self.config.heartbeats_between_records && self.modern.is_none() && self.owes_heartbeat();
         if stops {
@@ -31,8 +32,8 @@ impl Consumer {
         stops
     }
 
-    /// Sends that heartbeat. Returns `None` until it has its response, and then whether the member may continue with
-    /// its records. Otherwise it must join again.
+    /// Sends the heartbeat that is due between two records. Returns `None` until the response arrives, and then whether
+    /// the member may continue with its records instead of rejoining.
     pub(crate) fn continue_heartbeat(&mut self, ctx: &mut Ctx) -> Option<bool> {
         self.send_heartbeat(ctx);
         (!self.owes_heartbeat()).then(|| !self.membership.must_join())
@@ -43,12 +44,12 @@ impl Consumer {
         is_pending && self.is_open() && self.sends_heartbeats()
     }
 
-    /// Whether responses about the group wait for the next `poll()`.
+    /// Whether JoinGroup and SyncGroup responses are deferred until the next `poll()`.
     pub(super) fn holds_responses(&self) -> bool {
         self.is_busy() && (self.config.rebalance_waits_for_work || self.call.is_some())
     }
 
-    /// Does what such a library does while the application works: it rebalances, and it commits.
+    /// Rebalances and commits while the application processes records, for the libraries that do so outside `poll()`.
     pub(crate) fn run_beside_work(&mut self, ctx: &mut Ctx) {
         let is_like_java =
             self.config.rebalance_waits_for_work && self.config.auto_commit_when == AutoCommitWhen::InPoll;

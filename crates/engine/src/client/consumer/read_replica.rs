@@ -25,7 +25,8 @@ impl Owned {
         Some(self.preferred.map_or(leader, |preferred| preferred.broker))
     }
 
-    /// Reads from this follower for `lease_us`. To name the same one again does not extend that time.
+    /// Makes this follower the preferred read replica for `lease_us`. Naming the same follower again does not extend
+    /// the lease.
     pub(super) fn prefer(&mut self, broker: BrokerId, lease_us: Micros, ctx: &mut Ctx) {
         if self.preferred.is_none_or(|known| known.broker != broker) {
             let (partition, expires_us) = (self.id, ctx.now() + lease_us);
@@ -44,7 +45,8 @@ impl Owned {
 }
 
 impl Consumer {
-    /// Sets `client.rack`. The leaders choose again, as they would for a new process.
+    /// Sets `client.rack`. A change clears the preferred read replicas, so that the leaders choose again, as for a new
+    /// process.
     pub(crate) fn set_rack(&mut self, rack: Arc<str>) {
         if self.config.rack != rack {
             Arc::make_mut(&mut self.config).rack = rack;

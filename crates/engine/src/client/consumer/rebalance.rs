@@ -246,8 +246,8 @@ impl Consumer {
         }
     }
 
-    /// Revokes partitions that are no longer assigned, and then requests another join (`onPartitionsRevoked`). Takes
-    /// over new partitions; `onPartitionsAssigned` is called even if there are none
+    /// Applies a new assignment. Revokes the partitions that are no longer assigned, and then requests another join
+    /// (`onPartitionsRevoked`). Adds the new partitions; `onPartitionsAssigned` is called even if there are none
     /// (`ConsumerCoordinator.onJoinComplete`).
     pub(super) fn take_over(&mut self, assigned: &[PartitionId], ctx: &mut Ctx) {
         for owned in &self.fetcher.owned {
@@ -320,7 +320,7 @@ impl Consumer {
         }
     }
 
-    /// Ends the membership. A dynamic member sends LeaveGroup. A static one does not, and keeps its place until its
+    /// Ends the membership. A dynamic member sends LeaveGroup. A static one does not, and stays in the group until its
     /// session expires (KIP-345, `AbstractCoordinator.maybeLeaveGroup`).
     pub(super) fn leave_group(&mut self, ctx: &mut Ctx) {
         let is_member = self.membership.state != MemberState::Unjoined && !self.membership.member.is_empty();

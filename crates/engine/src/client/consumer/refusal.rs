@@ -10,14 +10,15 @@ use crate::node::Ctx;
 use crate::trace::{Fact, FatalError, Permission};
 use crate::wire::{AclOperation, Api, Channel, JoinGroupResponse, ResourceType};
 
-/// An exception that the application gets from its current call, or from its next `poll()`.
+/// A pending authorization or authentication exception, which the application gets from its current call or its next
+/// `poll()`.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Refusal {
     error: ErrorCode,
     /// The missing permission; `None` if the consumer could not authenticate.
     permission: Option<Permission>,
     cause: EventId,
-    /// Whether the consumer is of no more use.
+    /// Whether the error closes the consumer.
     is_fatal: bool,
 }
 
@@ -26,13 +27,14 @@ impl Consumer {
         self.config.library.has(quirk)
     }
 
-    /// Whether the next `poll()` throws.
+    /// Whether the next `poll()` throws an authorization or authentication exception.
     #[inline]
     pub(crate) fn is_refused(&self) -> bool {
         self.refusal.is_some()
     }
 
-    /// Throws the exception that waits, and returns its error. A fatal one ends the consumer.
+    /// Throws the pending authorization or authentication exception and returns its error code, or `None` if there is
+    /// none. A fatal one closes the consumer.
     #[cold]
     pub(crate) fn throw(&mut self, ctx: &mut Ctx) -> Option<ErrorCode> {
         let Refusal {
@@ -80,7 +82,7 @@ impl Consumer {
         self.refuse(ErrorCode::GroupAuthorizationFailed, Some(permission), ctx)
     }
 
-    /// Makes a `commitSync()` throw that is waiting.
+    /// Makes a `commitSync()` that is in progress throw the pending exception.
     fn refuse_commit(&mut self) {
         if self.call == Some(Call::CommitSync) {
             self.events
@@ -88,13 +90,13 @@ impl Consumer {
         }
     }
 
-    /// The first of its topics that the metadata hide.
+    /// Returns the first of the consumer's topics that its user is not authorized to describe.
     pub(super) fn hidden_topic(&self) -> Option<TopicId> {
         self.config.topics.iter().find_map(|name| self.metadata.hidden(name))
     }
 
-    /// Handles metadata that hide one of its topics. Java's consumer throws once, reads the other topics, and asks
-    /// again only after `metadata.max.age.ms`.
+    /// Handles metadata in which one of the consumer's topics is unauthorized. Java's consumer throws once, reads the
+    /// other topics, and requests metadata again only after `metadata.max.age.ms`.
     pub(super) fn notice_hidden_topic(&mut self, ctx: &Ctx) {
         let Some(topic) = self.hidden_topic() else { return };
         // `commitSync()` does not look at the metadata.
@@ -106,7 +108,8 @@ impl Consumer {
         }
     }
 
-    /// Handles a refused FindCoordinator. After `assign()` only a commit or a missing position needs the coordinator.
+    /// Handles an authorization error from FindCoordinator. After `assign()`, the error is thrown only if a commit or a
+    /// missing position needs the coordinator.
     pub(super) fn on_coordinator_refused(&mut self, ctx: &Ctx) {
         let lacks_position = self.fetcher.owned.iter().any(|own| own.place == PositionState::Unknown);
         if self.is_subscribed || lacks_position || self.call == Some(Call::CommitSync) {
@@ -135,7 +138,7 @@ impl Consumer {
             return;
         }
         if is_of_group {
-            // `AbstractHeartbeatRequestManager.handleFatalFailure`
+            // A denied ConsumerGroupHeartbeat is fatal (`AbstractHeartbeatRequestManager.handleFatalFailure`).
             self.refuse_group(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
         } else {
             // The response does not say which topic it is.
@@ -156,8 +159,9 @@ impl Consumer {
         }
     }
 
-    /// Called before a member assigns the partitions as its group's leader. It needs the metadata of the other members'
-    /// topics (`ConsumerCoordinator.updateGroupSubscription`). Returns the response if the leader may continue.
+    /// Makes sure that a group leader has the metadata of the other members' topics before it assigns partitions
+    /// (`ConsumerCoordinator.updateGroupSubscription`). Returns the JoinGroup response if the leader may continue, or
+    /// `None` if it must wait for metadata or a topic is unauthorized.
     #[cold]
     pub(super) fn describe_topics_of_others(
         &mut self,
@@ -182,13 +186,13 @@ impl Consumer {
             return Some(joined);
         };
         self.refuse_topic(AclOperation::Describe, topic, ctx);
-        // Its next subscription names this generation, so the group rebalances again.
+        // The leader's next subscription names this generation, so the group rebalances again.
         (self.membership.member, self.membership.assigned_in) = (joined.member, Some(joined.generation));
         self.membership.join_failed(ctx.cause());
         None
     }
 
-    /// Handles a broker's refusal of the login, which ends the connection.
+    /// Handles a failed authentication at a broker, and closes the connection.
     #[cold]
     pub(super) fn on_authentication_failed(&mut self, correlation: u32, ctx: &mut Ctx) {
         let Some(asked) = self.requests.find(correlation) else {

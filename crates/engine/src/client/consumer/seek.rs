@@ -9,7 +9,7 @@ use crate::trace::Fact;
 use crate::wire::{OffsetSpec, SeekTo};
 
 impl Consumer {
-    /// Schedules a seek for the next `poll()`. It is only for `topic`, if that is given.
+    /// Schedules a seek for the next `poll()`, limited to `topic` if one is given.
     pub(crate) fn seek(&mut self, to: SeekTo, topic: Option<TopicId>) {
         self.seeks.push((to, topic));
     }
@@ -59,7 +59,7 @@ impl Consumer {
         }
     }
 
-    /// Seeks back to the stored offset, to read the unprocessed records again.
+    /// Seeks back to the partition's `processed` offset, to read the unprocessed records again.
     pub(crate) fn seek_to_stored(&mut self, slot: usize) {
         let owned = self.fetcher.owned.get_mut(slot);
         if let Some(owned) = owned.filter(|owned| owned.position != owned.processed) {
@@ -68,8 +68,8 @@ impl Consumer {
         }
     }
 
-    /// Has the effect of a `seek()` to the position on the next commit, in each partition with buffered records: the
-    /// offset loses its leader epoch.
+    /// Drops the leader epoch from the next commit of each partition with buffered records, as a `seek()` to the
+    /// current position would.
     pub(crate) fn forget_epochs_of_buffered(&mut self) {
         for owned in self
             .fetcher

@@ -28,19 +28,20 @@ impl Lifecycle {
 /// The state of a consumer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ConsumerState {
-    /// Waits for metadata, and for the topic to exist.
+    /// The consumer is waiting for metadata, or for its topic to exist.
     Starting,
-    /// Looks for the group's coordinator.
+    /// The consumer is looking for the group's coordinator.
     FindingCoordinator,
-    /// Is about to join, or waits for the other members to join (Kafka's `UNJOINED` and `PREPARING_REBALANCE`).
+    /// The consumer is about to join, or waits for the other members to join (Kafka's `UNJOINED` and
+    /// `PREPARING_REBALANCE`).
     Joining,
-    /// Waits for its assignment (`COMPLETING_REBALANCE`).
+    /// The consumer is waiting for its assignment (`COMPLETING_REBALANCE`).
     Syncing,
-    /// Has its assignment.
+    /// The consumer has its assignment.
     Stable,
-    /// Commits and leaves.
+    /// The consumer is committing and leaving the group.
     Closing,
-    /// Has closed or crashed.
+    /// The consumer has closed or crashed.
     Closed,
 }
 
@@ -67,12 +68,12 @@ impl Consumer {
         &self.config.group
     }
 
-    /// Whether the application has not begun to close it.
+    /// Whether the consumer is running, and the application has not begun to close it.
     pub(crate) fn is_open(&self) -> bool {
         self.lifecycle == Lifecycle::Open
     }
 
-    /// Whether it has closed or crashed.
+    /// Whether the consumer has closed or crashed.
     pub(crate) fn is_closed(&self) -> bool {
         self.lifecycle == Lifecycle::Closed
     }
@@ -102,7 +103,7 @@ impl Consumer {
         self.fetcher.owned.iter().map(OwnedPartition::from)
     }
 
-    /// Whether the application works on records, or waits for their commit.
+    /// Whether the application is outside `poll()`, such as when it processes records or waits for their commit.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         self.call != Some(Call::Poll)

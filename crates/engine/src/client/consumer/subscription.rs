@@ -10,13 +10,13 @@ use crate::wire::IsolationLevel;
 use std::sync::Arc;
 
 impl Consumer {
-    /// A consumer that takes no part in its group until it subscribes.
+    /// Returns this consumer without a subscription, so that it does not join its group until it subscribes.
     pub(crate) fn unsubscribed(mut self) -> Self {
         self.is_subscribed = false;
         self
     }
 
-    /// `subscribe()`.
+    /// Subscribes to these topics (`subscribe()`).
     pub(crate) fn subscribe(&mut self, topics: Vec<Arc<str>>) {
         self.is_subscribed = true;
         self.set_topics(topics);
@@ -28,7 +28,7 @@ impl Consumer {
         self.metadata.request_update();
     }
 
-    /// `assign()`. The partitions must be of the consumer's topics.
+    /// Assigns partitions manually (`assign()`). They must belong to the consumer's topics.
     pub(crate) fn assign(&mut self, partitions: &[PartitionId]) {
         self.fetcher.take_over(partitions, self.membership.round);
     }
@@ -39,18 +39,20 @@ impl Consumer {
         self.metadata.place_of(topic, &self.config.topics)
     }
 
-    /// The index of a partition among the owned ones. It is valid until the next `poll()`.
+    /// Returns the partition's slot, which is its index among the owned partitions, or `None` if it is not owned. A
+    /// slot is valid until the next `poll()`.
     pub(crate) fn slot(&self, partition: PartitionId) -> Option<usize> {
         self.fetcher.slot(partition)
     }
 
-    /// A number that changes when partitions are revoked, or slots move.
+    /// The current assignment round: a counter that changes when partitions are revoked or their slots change.
     #[inline]
     pub(crate) fn assignment(&self) -> u32 {
         self.membership.round
     }
 
-    /// The slot of a partition that the consumer has owned without a break since that [assignment](Self::assignment).
+    /// Returns the partition's slot if the consumer has owned it without a break since that
+    /// [assignment](Self::assignment) round.
     pub(crate) fn slot_since(&self, partition: PartitionId, assignment: u32) -> Option<usize> {
         self.fetcher.slot_since(partition, assignment)
     }
@@ -73,8 +75,8 @@ impl Consumer {
         }
     }
 
-    /// Moves the stored offset over these records, and [defers](Consumer::deferred_offsets) its commit. Does nothing if
-    /// the next record is not among them, because the position has moved since their poll.
+    /// Advances the stored offset past these records, and [defers](Consumer::deferred_offsets) its commit. Does nothing
+    /// if the next record to process is not among them, because the position has moved since they were polled.
     pub(crate) fn store_next(&mut self, run: &RecordRange) {
         let Some(slot) = self.fetcher.slot(run.partition) else {
             return;
@@ -83,21 +85,21 @@ impl Consumer {
             &mut self.fetcher.owned[slot],
             run.entry.offset_at(run.to as usize - 1) + 1,
         );
-        // The first of them may be stored already: a worker still had it from before a rebalance.
+        // The offsets of the first records may be stored already, if a worker still had them from before a rebalance.
         if owned.place == PositionState::Known && (run.follows..end).contains(&owned.processed) {
             owned.owes_commit = !self.config.auto_commit;
             self.store_offset(slot, end, run.entry.leader_epoch);
         }
     }
 
-    /// Notes that the application has processed all records that it has got.
+    /// Marks all records that the application has polled from the partition as processed.
     pub(crate) fn store_position(&mut self, slot: usize) {
         let owned = &mut self.fetcher.owned[slot];
         (owned.processed, owned.processed_epoch) = (owned.position, owned.position_epoch);
     }
 
-    /// Moves the stored offsets over the skipped offsets behind the last processed record. With `commits`, their commit
-    /// is [deferred](Consumer::deferred_offsets). Returns whether there is such a commit now.
+    /// Advances the stored offsets past the skipped offsets that follow the last processed record. If `commits` is set,
+    /// their commit is [deferred](Consumer::deferred_offsets). Returns whether this call has deferred a commit.
     pub(crate) fn store_skipped_offsets(&mut self, commits: bool) -> bool {
         let mut owes = false;
         for owned in &mut self.fetcher.owned {
@@ -108,7 +110,8 @@ impl Consumer {
         owes
     }
 
-    /// `currentLag()`: up to the high watermark, or to the last stable offset with `read_committed`.
+    /// Returns the partition's lag (`currentLag()`): from the position to the high watermark, or to the last stable
+    /// offset with `read_committed`. `None` if the partition is not owned or has no position.
     #[must_use]
     pub fn current_lag(&self, partition: PartitionId) -> Option<u64> {
         let owned = &self.fetcher.owned[self.fetcher.slot(partition)?];

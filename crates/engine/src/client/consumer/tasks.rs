@@ -1,5 +1,5 @@
-//! What the consumer of Kafka Streams does in another way. Its unit is the *task*: the partitions of one number, of
-//! all topics.
+//! How the consumer of Kafka Streams differs from a plain one. It works in *tasks*, each being the partitions with the
+//! same number in all topics.
 
 use super::modern::State;
 use super::{Consumer, RecordRange};
@@ -8,7 +8,8 @@ use crate::base::{EventId, Micros, ShortMap, TopicId};
 use crate::node::{ClientTimer, Ctx};
 use std::collections::VecDeque;
 
-/// Shares out whole tasks, so that a member has both sides of a join. `topics` has the number of partitions of each.
+/// Assigns whole Kafka Streams tasks, so that a member has both sides of a join. `topics` lists each topic with its
+/// number of partitions.
 pub(super) fn assign(
     strategy: Strategy,
     topics: &[(TopicId, u32)],
@@ -67,7 +68,7 @@ impl Consumer {
         self.membership.is_revoking || reconciles && self.fetcher.owned.iter().any(|owned| self.is_giving_up(owned.id))
     }
 
-    /// Whether it is between JoinGroup and its assignment, and so cannot commit.
+    /// Whether the consumer has sent JoinGroup and still waits for its assignment, and so cannot commit.
     pub(crate) fn is_rebalancing(&self) -> bool {
         self.membership.is_rebalancing()
     }
@@ -106,8 +107,9 @@ impl Consumer {
         self.end_poll(polled, ctx)
     }
 
-    /// The slot of the partition with the task's oldest record. `None` if the task has none, or has to wait for one of
-    /// its partitions: always for records that the broker has, and `max_idle_us` for new ones (KIP-695).
+    /// Returns the slot of the partition with the task's oldest buffered record. `None` if there is none, or if the
+    /// task must wait for a partition with an empty buffer: as long as that has lag, and otherwise for `max_idle_us`
+    /// (KIP-695).
     fn next_of_task(&mut self, slots: &[usize], max_idle_us: Option<Micros>, ctx: &mut Ctx) -> Option<usize> {
         let (mut heads, mut empty) = (Vec::new(), Vec::new());
         for &slot in slots {

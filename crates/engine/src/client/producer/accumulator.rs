@@ -17,11 +17,11 @@ pub(super) struct Accumulator {
     queues: Vec<VecDeque<QueuedBatch>>,
     /// The partitions whose queues have batches, ascending. The sender looks only at these.
     waiting: Vec<u32>,
-    /// For each partition, the number of records that have left its queue for the first time.
+    /// For each partition, the number of records that have been drained from its queue, not counting retries.
     left: Vec<u32>,
-    /// Whether the partition has ever had a batch. Kafka creates its queue at that moment.
+    /// For each partition, whether it has ever had a batch. Kafka creates the queue with the first batch.
     opened: Vec<bool>,
-    /// How new batches are written.
+    /// The format of new batches, including their compression codec.
     pub(super) format: BatchFormat,
     compressor: Compressor,
     buffered_bytes: u64,
@@ -30,7 +30,7 @@ pub(super) struct Accumulator {
     records: u64,
 }
 
-/// Effect of an append.
+/// The effect of appending a record to a partition's queue of batches.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Appended {
     /// Bytes that the queue has grown by.
@@ -41,7 +41,7 @@ pub(super) struct Appended {
     pub(super) all_full: bool,
 }
 
-/// When a queue may be sent.
+/// Whether the first batch of a partition's queue is ready to be sent, or when it will be.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Readiness {
     Empty,
@@ -72,7 +72,8 @@ impl Accumulator {
         self.queues[partition as usize].back().is_none_or(QueuedBatch::is_full)
     }
 
-    /// Adds the record to the queue's last batch if it fits. Closes that batch otherwise.
+    /// Appends the record to the queue's last batch. Returns `None` if there is no open batch, or if the record does
+    /// not fit, which closes the batch.
     #[inline(always)]
     pub(super) fn append_to_tail(
         &mut self,
@@ -101,8 +102,8 @@ impl Accumulator {
         })
     }
 
-    /// Opens a batch with the record in it. Returns `None` if `buffer.memory` has no room for `batch.size`, or for the
-    /// record if that is larger. An empty buffer always has room.
+    /// Opens a batch with the record in it. Returns `None` if `buffer.memory` has too little left for `batch.size`, or
+    /// for the record if that is larger. An empty buffer always accepts a batch.
     pub(super) fn append_new(
         &mut self,
         partition: u32,
@@ -128,7 +129,8 @@ impl Accumulator {
         Some(self.open(partition, builder, held_bytes, now).0)
     }
 
-    /// Queues a new batch with its first record, and returns that record's ordinal too.
+    /// Queues a new batch with its first record. Also returns that record's ordinal, its number in the order of appends
+    /// to the partition.
     fn open(&mut self, partition: u32, builder: BatchBuilder, held_bytes: u32, now: Micros) -> (Appended, u32) {
         let appended = Appended {
             bytes: builder.size_bytes(),
@@ -145,7 +147,7 @@ impl Accumulator {
         (appended, ordinal)
     }
 
-    /// Returns a queue that is about to get a batch.
+    /// Marks the partition as having batches, and returns its queue. The caller must add a batch.
     fn queue_to_fill(&mut self, partition: u32) -> &mut VecDeque<QueuedBatch> {
         if let Err(index) = self.waiting.binary_search(&partition) {
             self.waiting.insert(index, partition);
@@ -158,7 +160,8 @@ impl Accumulator {
         self.waiting.iter().copied()
     }
 
-    /// Like [`Accumulator::append_to_tail`], for a record with headers or a timestamp. Returns its ordinal too.
+    /// Like [`Accumulator::append_to_tail`], for a record with headers or a timestamp. Also returns the record's
+    /// ordinal, its number in the order of appends to the partition.
     pub(super) fn append_to_tail_with(
         &mut self,
         partition: u32,
@@ -211,7 +214,7 @@ impl Accumulator {
         Some(self.open(partition, builder, held_bytes, now))
     }
 
-    /// Ordinal of the first record of the queue's next batch.
+    /// Returns the ordinal (number in append order) that the first record of the partition's next batch will get.
     fn next_ordinal(&self, partition: u32) -> u32 {
         let left = self.left[partition as usize];
         let tail = self.queues[partition as usize].back();
@@ -225,7 +228,8 @@ impl Accumulator {
         }
     }
 
-    /// Returns whether and when the queue may be sent to a leader of that epoch (`RecordAccumulator.batchReady`).
+    /// Returns whether and when the partition's first batch may be sent to the leader with `leader_epoch`
+    /// (`RecordAccumulator.batchReady`). `hurry` is a reason not to wait for `linger_us`.
     #[inline(always)]
     pub(super) fn readiness(
         &self,
@@ -297,8 +301,8 @@ impl Accumulator {
         self.queue_to_fill(partition).push_front(batch);
     }
 
-    /// Puts a batch back at its index by sequence number (`RecordAccumulator.insertInSequenceOrder`). The order of
-    /// ordinals is the same.
+    /// Puts a batch back into its queue in sequence number order (`RecordAccumulator.insertInSequenceOrder`). It
+    /// compares the batches' ordinals, which have the same order.
     pub(super) fn insert_in_order(&mut self, partition: u32, batch: QueuedBatch) {
         self.records += u64::from(batch.records());
         let queue = self.queue_to_fill(partition);

@@ -31,12 +31,12 @@ pub(super) struct Placed {
 }
 
 impl Producer {
-    /// Some clients never send a key.
+    /// Whether the simulated client library never sends a key.
     pub(crate) fn drops_keys(&self) -> bool {
         self.partitioner.drops_keys()
     }
 
-    /// Some clients reject a record that has neither a key nor a partition.
+    /// Whether the simulated client library rejects a record that has neither a key nor a partition.
     pub(crate) fn needs_keys(&self) -> bool {
         self.partitioner.needs_keys()
     }
@@ -75,7 +75,7 @@ impl Producer {
         let sent = self.note_appended(placed, record, ctx);
         caller.on_sent(record, sent, ctx);
         if self.transactions.is_some() {
-            // The application does not look at an exception here: its commit will throw, too.
+            // The application ignores an exception here, because its commit will throw too.
             _ = self.add_to_transaction(placed.partition, ctx);
             self.on_sent_in_transaction(ctx);
         }
@@ -86,8 +86,8 @@ impl Producer {
         Attempt::Done
     }
 
-    /// Fast path for most records: the key decides the partition, and the last batch there has room. Returns whether
-    /// the record was appended; if not, the caller must still send it.
+    /// Appends a record by the fast path that most records take: the key decides the partition, and the record fits
+    /// into the last batch there. Returns whether the record was appended; if not, the caller must still send it.
     #[inline(always)]
     pub(crate) fn append_at_once(&mut self, record: Record, caller: &mut impl Caller, ctx: &mut Ctx) -> bool {
         let Some(key) = record.key.filter(|_| self.transactions.is_none()) else {
@@ -191,7 +191,8 @@ impl Producer {
         Some(Placed { partition, appended })
     }
 
-    /// One copy of the code for all callers except the fast path.
+    /// Appends to the partition's last batch, or returns `None` if the record needs a new one. All callers except the
+    /// fast path share this one copy of the code.
     #[inline(never)]
     fn append_to_tail(
         &mut self,
@@ -254,8 +255,8 @@ impl Producer {
         }
     }
 
-    /// Counts appended bytes and switches the sticky partition after enough of them. Kafka does this before it wakes
-    /// the sender (`KafkaProducer.doSend`).
+    /// Counts appended bytes, switches the sticky partition after enough of them, and returns whether it did. Kafka
+    /// does this before it wakes the sender (`KafkaProducer.doSend`).
     pub(super) fn switch_sticky(&mut self, bytes: u32, all_full: bool, ctx: &mut Ctx) -> bool {
         let topic = self.metadata.reachable();
         let switched = self.partitioner.appended(bytes, all_full, ctx.random, topic);

@@ -10,34 +10,36 @@ use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use std::collections::VecDeque;
 
-/// The application whose thread calls `send()`. No call really blocks here, so the producer says when one returns.
+/// The application whose thread calls `send()`. No call really blocks in the simulation, so the producer uses these
+/// callbacks to report when one returns.
 pub(crate) trait Caller {
-    /// The record is in a batch. `event` is its `RecordSent`.
+    /// Called when the record has been appended to a batch. `event` is its `RecordSent` trace event.
     fn on_sent(&mut self, _record: Record, _event: EventId, _ctx: &mut Ctx) {}
 
-    /// Whether it sends a record only when the one before has its answer (`Future.get`).
+    /// Whether the application sends a record only after the previous one is acknowledged or has failed (`Future.get`).
     fn awaits_answers(&self) -> bool {
         false
     }
 
-    /// `send()` has stopped blocking, and no record waits for it.
+    /// Called when `send()` has stopped blocking and no more records wait for it.
     fn on_unblocked(&mut self, _producer: &mut Producer, _ctx: &mut Ctx) {}
 }
 
-/// An application that waits for neither.
+/// An application that ignores all callbacks and does not wait for acknowledgements.
 impl Caller for () {}
 
 /// A record that the application is about to send.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Pending {
     pub(crate) record: Record,
-    /// Set if the application does not leave the timestamp to the producer.
+    /// The timestamp that the application has set, or `None` to leave it to the producer.
     pub(crate) timestamp: Option<Timestamp>,
     /// Partition that the application has chosen itself.
     pub(crate) partition: Option<u16>,
     /// Partition that was chosen before `send()` blocked for memory.
     pub(super) chosen: Option<u32>,
-    /// Ticket of a record that is relayed for the consumer in the same process.
+    /// The token that identifies a record which is forwarded for the consumer in the same process; `None` for other
+    /// records.
     pub(super) ticket: Option<u32>,
     pub(crate) cause: EventId,
 }
@@ -59,17 +61,18 @@ impl Pending {
     }
 }
 
-/// The records that wait for `send()`. The application bounds them.
+/// The queue of records behind a blocked `send()`. The application limits its length.
 #[derive(Debug, Clone, Default)]
 pub(super) struct BlockedSends {
     records: VecDeque<Pending>,
     /// Whether the head of the queue waits for memory rather than for metadata.
     starved: bool,
-    /// Number of records that have been the head of the queue, so that each has its own `max.block.ms`.
+    /// A counter that identifies the current `max.block.ms` timer, so that each record at the head of the queue gets
+    /// its own timeout.
     blocks: u32,
     /// The `SendBlocked` event of the record that is blocked now.
     by: EventId,
-    /// Start of the current block of `send()`, and the total time of earlier blocks.
+    /// When `send()` began to block, if it blocks now. `before_us` is the total time of earlier blocks.
     since: Option<Micros>,
     before_us: Micros,
 }
@@ -141,7 +144,7 @@ impl Producer {
         }
     }
 
-    /// Whether the application waits for the answer to its last record. `max.block.ms` does not limit that.
+    /// Whether the application is waiting for the result of its last record. `max.block.ms` does not limit that wait.
     fn is_awaited_by(&self, caller: &dyn Caller) -> bool {
         caller.awaits_answers() && self.buffered_bytes() > 0
     }
@@ -241,7 +244,8 @@ impl Producer {
         }
     }
 
-    /// Makes the first blocked calls throw, as long as `refusal` has a fact for their record.
+    /// Makes the blocked `send()` calls at the head of the queue throw `error`, for as long as `refusal` returns a
+    /// trace event for their record.
     pub(super) fn fail_blocked(
         &mut self,
         error: ErrorCode,

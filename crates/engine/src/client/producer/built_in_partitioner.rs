@@ -80,8 +80,8 @@ pub(crate) struct StickyPartition {
 }
 
 impl StickyPartition {
-    /// Creates one that switches about every `batch_size` bytes (`batch.size`). Kafka treats 0, which turns batching
-    /// off, as 1.
+    /// Creates a sticky partition that switches about every `batch_size` bytes (`batch.size`). Kafka treats 0, which
+    /// turns batching off, as 1.
     #[must_use]
     pub(crate) fn new(batch_size: u32) -> Self {
         Self {

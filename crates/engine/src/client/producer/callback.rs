@@ -8,7 +8,7 @@ use crate::log::{Batch, Record};
 use crate::node::Ctx;
 use std::rc::Rc;
 
-/// What the callbacks of some records were called with.
+/// The result of some records, as passed to their `send()` callbacks.
 #[derive(Debug, Clone)]
 pub(crate) enum Callback {
     /// The records of this batch are acknowledged.
@@ -18,7 +18,8 @@ pub(crate) enum Callback {
 }
 
 impl Producer {
-    /// Calls `send()`. The producer's own partitioner places the record. [`Producer::take_callbacks`] has the result.
+    /// Calls `send()` with a callback. The producer's own partitioner chooses the partition. Collect the result with
+    /// [`Producer::take_callbacks`].
     pub(crate) fn send_with_callback(&mut self, record: Record, ctx: &mut Ctx) {
         self.callbacks.get_or_insert_default();
         if self.is_too_large(record.key, record.value_bytes, ctx) {
@@ -28,7 +29,7 @@ impl Producer {
         self.send(Pending::new(record, ctx.cause()), &mut (), ctx);
     }
 
-    /// The results since the last call, in their order.
+    /// Removes and returns the callback results since the last call, oldest first.
     pub(crate) fn take_callbacks(&mut self) -> Vec<Callback> {
         self.callbacks.as_mut().map(std::mem::take).unwrap_or_default()
     }

@@ -11,7 +11,8 @@ pub(super) struct Compressor {
 }
 
 impl Compressor {
-    /// Takes on more bytes, and returns the time at which they are compressed.
+    /// Queues `bytes` for compression and returns the time at which it is done, or 0 if there is no codec. A new batch
+    /// costs extra time.
     #[inline]
     pub(super) fn compress(&mut self, codec: Codec, bytes: u32, opens_batch: bool, now: Micros) -> Micros {
         if codec == Codec::None {

@@ -12,7 +12,7 @@ config! {
     /// A producer's settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ProducerConfig as producer_settings {
-        /// Topic that it writes to.
+        /// The topic that the producer writes to.
         pub topic: Arc<str> = "".into(),
         /// Gives the producers the defaults of a client library: acks, idempotence, retries, timeouts and the
         /// partitioner. A setting beside this one wins. Many libraries are less safe than Java's.
@@ -48,7 +48,8 @@ config! {
         /// cluster starts with this user, and with only the ACLs that it needs.
         #[setting(2250, sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
         pub user: Arc<str> = "".into(),
-        /// What the producer shows to a secured listener. The world makes it from the user and the credentials.
+        /// The login with which the producer authenticates on a secured listener. The `World` derives it from `user`
+        /// and `credentials`.
         pub login: Option<Arc<crate::wire::Login>> = None,
         /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
         #[setting(632, compression.type, Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
@@ -158,7 +159,8 @@ config! {
 }
 
 impl ProducerConfig {
-    /// The partition of a key with the first of its partitioners. Java's hash counts if that one ignores the key.
+    /// Returns the partition of a key under the first configured partitioner. Falls back to Java's murmur2 if that
+    /// partitioner does not hash the key.
     #[must_use]
     pub fn partition_of(&self, key: &str, partitions: u16) -> u16 {
         let hashed = self.partitioners.first().and_then(|class| {
@@ -180,7 +182,8 @@ impl ProducerConfig {
         }
     }
 
-    /// The partitioner of a producer. Producers are numbered from 1.
+    /// Returns the partitioner of the producer with this number, from 1. The configured partitioners are assigned round
+    /// robin.
     #[must_use]
     pub fn partitioner_of(&self, producer: u8) -> PartitionerClass {
         let mut in_turn = self.partitioners.iter().cycle();
@@ -188,12 +191,12 @@ impl ProducerConfig {
         class.cloned().unwrap_or_default()
     }
 
-    /// The most requests in flight with which batches can be numbered
+    /// The maximum number of requests in flight that idempotence allows
     /// (`ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE`).
     pub const MAX_IN_FLIGHT: u32 = 5;
 
-    /// `delivery.timeout.ms`, or more if it has its default and `linger.ms` and `request.timeout.ms` need more
-    /// (`KafkaProducer.configureDeliveryTimeout`).
+    /// The effective `delivery.timeout.ms`. The default value is raised to at least `linger.ms` plus
+    /// `request.timeout.ms` (`KafkaProducer.configureDeliveryTimeout`).
     #[must_use]
     pub fn delivery_timeout(&self) -> Micros {
         if self.delivery_timeout_us == Self::DELIVERY_TIMEOUT_US {
@@ -211,7 +214,7 @@ impl ProducerConfig {
 
     const DELIVERY_TIMEOUT_US: Micros = 120_000_000;
 
-    /// Settings for the producer's network client.
+    /// The format of the producer's batches: codec, kind of content, and whether they are transactional.
     pub(super) fn format(&self) -> BatchFormat {
         BatchFormat {
             codec: self.compression,
@@ -221,6 +224,7 @@ impl ProducerConfig {
         }
     }
 
+    /// Returns the settings of the network client that the producer uses.
     pub(super) fn client(&self) -> ClientConfig {
         let kind = ClientKind::Producer;
         ClientConfig {
@@ -233,7 +237,7 @@ impl ProducerConfig {
         }
     }
 
-    /// Returns whether the producer asks for the leaders after this error.
+    /// Returns whether the producer refreshes its metadata after this error.
     pub(super) fn refreshes_after(&self, error: ErrorCode) -> bool {
         self.refreshes_after_timeout || error != ErrorCode::RequestTimedOut
     }

@@ -64,12 +64,11 @@ impl Producer {
         ctx.set_cause(trigger);
     }
 
-    /// Expires one batch. If the batch was sent more than once, it is unknown whether it was written, and its partition
-    /// takes no new batches until that is resolved (`Sender.sendProducerData`,
-    /// `TransactionManager.markSequenceUnresolved`).
+    /// Expires one batch. If the batch was being retried, it may or may not have been written, so its partition sends
+    /// no new batches until that is resolved (`Sender.sendProducerData`, `TransactionManager.markSequenceUnresolved`).
     ///
-    /// A response that arrives exactly when the batch expires is treated as if it came later. Kafka's client begins a
-    /// new epoch in that case although the batch may be written.
+    /// A response that arrives exactly when the batch expires is treated as if it came later. Kafka's client bumps the
+    /// epoch in that case although the batch may be written.
     pub(super) fn expire(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         if batch.is_retried() {
             self.idempotence.unresolved(partition, batch.ordinal);

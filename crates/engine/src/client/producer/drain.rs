@@ -9,9 +9,9 @@ use crate::trace::{BatchWhy, Fact};
 use tiny_sort::stable::sort_by_key;
 
 impl Producer {
-    /// Takes at most one batch per partition, starting where the last drain stopped, up to `max.request.size`
-    /// (`RecordAccumulator.drainBatchesForOneNode`). Batches that are not ready are included. Also returns the drain
-    /// event of the first batch that was ready, which is the cause of the request.
+    /// Drains the batches for one request to `broker`: at most one per partition, starting where the last drain
+    /// stopped, up to `max.request.size` (`RecordAccumulator.drainBatchesForOneNode`). Batches that are still lingering
+    /// go along. Also returns the cause of the request: the drain event of the first batch that was ready.
     pub(super) fn drain(&mut self, broker: BrokerId, ctx: &mut Ctx) -> (Vec<(u32, QueuedBatch)>, EventId) {
         let trigger = ctx.cause();
         let now = ctx.now();
@@ -32,7 +32,8 @@ impl Producer {
                 stopped_at = Some(place);
                 break;
             }
-            // Kafka ends the round here, and begins the next one here, too. So the partitions that follow wait as well.
+            // Kafka stops the drain at this partition, and starts the next drain here, too. So the partitions that
+            // follow wait as well.
             if self.config.is_idempotent() && !self.idempotence.may_drain(partition, head.ordinal) {
                 stopped_at = Some(place);
                 break;
@@ -56,7 +57,7 @@ impl Producer {
             }
             drained.push((partition, batch));
         }
-        // A whole round ends at the broker's last partition, whether or not that had a batch.
+        // A complete drain ends at the broker's last partition, whether or not that had a batch.
         let is_led = |place: &usize| self.metadata.leader(self.metadata.order()[*place]) == Some(broker);
         if let Some(place) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {
             *self.sender.drain_index(broker) = place;
@@ -65,8 +66,8 @@ impl Producer {
         (drained, because.unwrap_or(trigger))
     }
 
-    /// Returns the places in the sender's order of the broker's partitions that have batches: those from `start` on,
-    /// and then those before it.
+    /// Returns the broker's partitions that have batches, as indexes into the sender's partition order. Begins at
+    /// `start` and wraps around.
     fn places_with_batches(&self, broker: BrokerId, start: usize) -> Vec<usize> {
         let waiting = self.accumulator.waiting_partitions();
         let led = waiting.filter(|partition| self.metadata.leader(*partition) == Some(broker));
@@ -75,8 +76,8 @@ impl Producer {
         places
     }
 
-    /// Records the drain. Its cause is the batch's first record after a linger, or the error before a retry; otherwise
-    /// it is the current event.
+    /// Records a `BatchDrained` event. The event's cause is the batch's first record after a linger, the error or split
+    /// before a resend, and otherwise the current event.
     fn record_drained(&mut self, partition: u32, batch: &QueuedBatch, why: BatchWhy, ctx: &mut Ctx) -> EventId {
         let Some(id) = self.metadata.partition_id(partition) else {
             return ctx.cause();

@@ -25,9 +25,9 @@ pub(super) struct Idempotence {
     partitions: Vec<Numbers>,
     /// The partitions that may have an unresolved sequence number (`partitionsWithUnresolvedSequences`).
     in_doubt: Vec<u32>,
-    /// Whether the next call of `turn` begins a new epoch.
+    /// Whether the next call of `turn` bumps the producer epoch.
     bump_required: bool,
-    /// Whether only the transaction coordinator begins new epochs.
+    /// Whether the producer is transactional, so that only its coordinator bumps the epoch.
     is_transactional: bool,
 }
 
@@ -39,12 +39,12 @@ struct Numbers {
     identity: Option<Identity>,
     next: Sequence,
     last_acked: Option<Sequence>,
-    /// Batches that have a sequence number and no outcome, in the order of their numbers: in flight, or waiting for a
+    /// Batches that have a sequence number but no outcome yet, in sequence order. Each is in flight or waiting for a
     /// retry.
     open: Vec<Open>,
-    /// Set if a batch was given up that may have been written: the sequence number after it.
+    /// The sequence number that follows an expired batch which may have been written. `None` if no batch is in doubt.
     unresolved: Option<Sequence>,
-    /// Whether the open batches are renumbered from 0 with the next epoch.
+    /// Whether the batches without an outcome are renumbered from 0 at the next epoch bump.
     rewrite: bool,
 }
 
@@ -127,9 +127,9 @@ impl Idempotence {
     /// Returns whether the first batch in the partition's queue may be sent
     /// (`RecordAccumulator.shouldStopDrainBatchesForPartition`).
     ///
-    /// A new batch waits while batches with an older epoch are open, or while it is unknown whether an expired batch
-    /// was written. A retried batch waits until it is the first of the open ones. So a partition has only one batch in
-    /// flight during a retry, and the order is kept.
+    /// A new batch waits while batches of an older epoch have no outcome, or while it is unknown whether an expired
+    /// batch was written. A retried batch waits until all earlier batches have an outcome. So a partition has only one
+    /// batch in flight during a retry, and the order is kept.
     pub(super) fn may_drain(&self, partition: u32, ordinal: u32) -> bool {
         let Some(numbers) = self.partitions.get(partition as usize) else {
             return self.identity.is_some();
@@ -195,8 +195,9 @@ impl Idempotence {
         numbers.close(ordinal);
     }
 
-    /// Releases the sequence number of a failed batch (`TransactionManager.handleFailedBatch`). The numbers after it
-    /// would leave a gap. So if the batch is `known` to be unwritten, the producer begins a new epoch.
+    /// Releases the sequence number of a failed batch (`TransactionManager.handleFailedBatch`). That leaves a gap
+    /// before the later batches, so an epoch bump is requested if the batch is `known` to be unwritten, or if the error
+    /// reports such a gap.
     pub(super) fn failed(&mut self, partition: u32, ordinal: u32, error: ErrorCode, known: bool) {
         let numbers = self.numbers(partition);
         if numbers.place_of(ordinal).is_none() {
@@ -273,17 +274,18 @@ impl Idempotence {
         Some(open.is_some())
     }
 
-    /// `TransactionManager.requestIdempotentEpochBumpForPartition`. Renumbers all open batches, including those before
-    /// the failed one. If one of them was written and its response was lost, it is written twice. Kafka does the same.
+    /// Requests an epoch bump for a partition (`TransactionManager.requestIdempotentEpochBumpForPartition`). The bump
+    /// renumbers all batches without an outcome, including those before the failed one. If one of them was written and
+    /// its response was lost, it is duplicated. Kafka does the same.
     fn require_bump(&mut self, partition: u32) {
         self.bump_required = true;
         self.numbers(partition).rewrite = true;
     }
 
-    /// Runs before each round of the sender. Resolves sequence numbers in doubt
-    /// (`TransactionManager.maybeResolveSequences`), then begins a new epoch if one is needed, and returns it
-    /// (`bumpIdempotentEpochAndResetIdIfNeeded`). If there is no identity afterwards, the producer must request a new
-    /// id.
+    /// Runs before each iteration of the sender. Resolves sequence numbers in doubt
+    /// (`TransactionManager.maybeResolveSequences`), then bumps the epoch if needed and returns the new one
+    /// (`bumpIdempotentEpochAndResetIdIfNeeded`). If the epochs are exhausted, drops the producer id, and the producer
+    /// must request a new one.
     pub(super) fn turn(&mut self) -> Option<ProducerEpoch> {
         self.in_doubt.retain(|partition| {
             let numbers = &mut self.partitions[*partition as usize];

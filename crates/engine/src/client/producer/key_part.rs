@@ -18,7 +18,7 @@ pub enum KeyPart {
 }
 
 impl KeyPart {
-    /// Reads `prefix:3` or `part:|:1`. Returns `None` for other texts.
+    /// Parses a value such as `prefix:3` or `part:|:1`. Returns `None` for any other form.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let number = |text: &str| text.bytes().all(|b| b.is_ascii_digit()).then(|| text.parse().ok())?;
@@ -33,7 +33,7 @@ impl KeyPart {
         })
     }
 
-    /// Returns the deciding part of a key, or the whole key if it has no such part.
+    /// Returns the part of `key` that decides the partition, or the whole key if it has no such part.
     #[must_use]
     pub fn of<'k>(&self, key: &'k str) -> &'k str {
         match self {

@@ -51,7 +51,7 @@ impl Keyless {
         }
     }
 
-    /// Returns whether such records reach all partitions in the long run, without help from the application.
+    /// Returns whether records without a key reach all partitions in the long run, without help from the application.
     #[must_use]
     pub fn spreads(self) -> bool {
         !matches!(

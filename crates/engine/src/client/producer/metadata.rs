@@ -1,4 +1,4 @@
-//! The producer's copy of the cluster's metadata.
+//! The producer's cache of the cluster metadata.
 
 use super::partitioner::Reachable;
 use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, TopicId};
@@ -10,25 +10,28 @@ use std::sync::Arc;
 #[derive(Debug, Clone)]
 pub(super) struct ProducerMetadata {
     bootstrap: Arc<[BrokerId]>,
-    /// Brokers that can be asked: the bootstrap servers at first, then the live brokers.
+    /// The brokers that may get metadata and producer id requests: the bootstrap servers at first, then the live
+    /// brokers.
     brokers: Vec<BrokerId>,
     topic: Option<TopicId>,
-    /// Further topics that a relay writes to. Their ids are unknown at first.
+    /// The additional topics that a relay (a producer in a consumer's process) writes to. Each id is `None` until
+    /// metadata has it.
     others: Vec<(Arc<str>, Option<TopicId>)>,
-    /// Partitions of the topic, followed by those of the further topics in the order in which they become known.
+    /// The leader and epoch of each partition: those of the main topic, then those of the additional topics as they
+    /// become known.
     partitions: Vec<Leadership>,
-    /// Ids of the partitions in requests, in the same order.
+    /// The id of each entry of `partitions`, as used in requests.
     ids: Vec<PartitionId>,
     /// Order in which the sender visits the partitions: ascending. Kafka's client uses the order of a hash map.
     order: Vec<u32>,
-    /// By partition: its index in `order`.
+    /// The index of each partition in `order`.
     ranks: Vec<u32>,
-    /// Partitions with a leader, in the order of `order`.
+    /// The partitions that have a leader, sorted like `order`.
     available: Vec<u32>,
     /// Time at which the topic became known.
     known_since_us: Option<Micros>,
     pub(super) refresh: Refresh,
-    /// Number of successive responses without news, and of successive failed requests.
+    /// The number of consecutive metadata responses without a new partition or leader epoch.
     same_again: u32,
     failed: u32,
 }
@@ -59,12 +62,12 @@ impl ProducerMetadata {
         }
     }
 
-    /// Number of partitions of the topic; 0 while it is unknown.
+    /// The number of known partitions, over all the producer's topics. 0 before the first metadata.
     pub(super) fn partitions(&self) -> u32 {
         u32::try_from(self.partitions.len()).unwrap_or(0)
     }
 
-    /// The topic as a partitioner needs it.
+    /// The partition count and the partitions with a leader, as input for a partitioner.
     pub(super) fn reachable(&self) -> Reachable<'_> {
         Reachable {
             available: &self.available,
@@ -72,8 +75,8 @@ impl ProducerMetadata {
         }
     }
 
-    /// Returns whether the topic was known before `now`. Records that waited for the metadata are placed at the moment
-    /// it arrives, when librdkafka has not yet assigned the partitions to its broker threads.
+    /// Returns whether the topic's metadata arrived before `now`. Records that waited for the metadata get their
+    /// partition at the moment it arrives, when librdkafka has not yet assigned the partitions to its broker threads.
     pub(super) fn is_settled(&self, now: Micros) -> bool {
         self.known_since_us.is_some_and(|since| since < now)
     }
@@ -98,7 +101,7 @@ impl ProducerMetadata {
         self.find_available();
     }
 
-    /// Returns whether each partition has a leader.
+    /// Returns whether every partition has a leader.
     pub(super) fn has_all_leaders(&self) -> bool {
         self.available.len() == self.partitions.len()
     }
@@ -107,17 +110,17 @@ impl ProducerMetadata {
         self.partitions.get(partition as usize)?.leader
     }
 
-    /// Leader epoch of the partition.
+    /// The last known leader epoch of the partition, or 0 if the partition is unknown.
     pub(super) fn leader_epoch(&self, partition: u32) -> LeaderEpoch {
         self.partitions.get(partition as usize).map_or(0, |known| known.epoch)
     }
 
-    /// Id of the partition in requests.
+    /// Converts the producer's own index of a partition to the id used in requests. `None` if the partition is unknown.
     pub(super) fn partition_id(&self, partition: u32) -> Option<PartitionId> {
         self.ids.get(partition as usize).copied()
     }
 
-    /// Adds further topics to write to.
+    /// Sets the topics that the producer writes to besides its main topic.
     pub(super) fn write_also(&mut self, topics: Vec<Arc<str>>) {
         self.others = topics.into_iter().map(|name| (name, None)).collect();
     }
@@ -126,15 +129,15 @@ impl ProducerMetadata {
         self.others.iter().map(|(name, _)| name)
     }
 
-    /// Index of a partition among all known ones. `topic` is 0 for the producer's topic, and from 1 for the further
-    /// ones.
+    /// Returns the producer's own index for partition `index` (modulo the partition count) of a topic. `topic` is 0 for
+    /// the main topic, and from 1 for the additional ones. `None` if the topic is not known yet.
     pub(super) fn place(&self, topic: usize, index: u32) -> Option<u32> {
         let topic = match topic.checked_sub(1) {
             None => self.topic,
             Some(other) => self.others.get(other).and_then(|(_, id)| *id),
         }?;
         let count = self.ids.iter().filter(|known| known.topic == topic).count();
-        // A further topic has as many partitions as the producer's topic had at first.
+        // An additional topic has as many partitions as the main topic had at first.
         let index = u16::try_from(index.checked_rem(u32::try_from(count).ok()?)?).ok()?;
         let id = PartitionId { topic, index };
         let place = self.ids.iter().position(|known| *known == id)?;
@@ -154,16 +157,17 @@ impl ProducerMetadata {
         self.refresh.is_requested = true;
     }
 
-    /// Notes a failed metadata request. Returns the number of successive failures (`Metadata.failedUpdate`).
+    /// Counts a failed metadata request. Returns the number of consecutive failures (`Metadata.failedUpdate`).
     pub(super) fn note_failure(&mut self) -> u32 {
         (self.failed, self.same_again) = (self.failed + 1, 0);
         self.failed
     }
 
-    /// Applies a metadata response. Returns the number of successive responses without news (`Metadata.update`).
+    /// Applies a metadata response. Returns the number of consecutive responses without a new partition or leader epoch
+    /// (`Metadata.update`).
     ///
-    /// A partition keeps its state if the response has an older leader epoch, because that broker lags behind (KIP-320,
-    /// `Metadata.updateLatestMetadata`).
+    /// A partition keeps its state if the response has an older leader epoch, because that broker's metadata is stale
+    /// (KIP-320, `Metadata.updateLatestMetadata`).
     pub(super) fn update(&mut self, image: &MetadataImage, topic_name: &str, now: Micros) -> u32 {
         self.refresh.updated(now);
         self.failed = 0;
@@ -201,7 +205,7 @@ impl ProducerMetadata {
                 leader: state.leader,
                 epoch: state.leader_epoch,
             };
-            // The topic's own partitions come first, in order. Partitions that were added after the further topics
+            // The main topic's partitions come first, in order. Partitions that were added after the additional topics
             // became known come later.
             let index = usize::from(id.index);
             let index = if self.ids.get(index) == Some(&id) {

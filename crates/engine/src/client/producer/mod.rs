@@ -68,9 +68,9 @@ pub struct Producer {
     sender: Sender,
     idempotence: Idempotence,
     requests: NetworkClient,
-    /// State of a producer that sends records for the consumer in the same process.
+    /// The state of a producer that forwards records for the consumer in the same process.
     relay: Relay,
-    /// The results of records, if the application asks for them.
+    /// The results of sent records for the application's callbacks; `None` if the application does not want them.
     callbacks: Option<Vec<Callback>>,
     transactions: Option<Box<Transactions>>,
     calling: Option<Calling>,
@@ -109,7 +109,7 @@ impl Producer {
         self.on_for(input, &mut (), ctx);
     }
 
-    /// Handles one input, and tells `caller` of the calls of `send()` that return.
+    /// Handles one input, and notifies `caller` of each `send()` that returns.
     pub(crate) fn on_for(&mut self, input: Input, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match input {
             Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
@@ -124,7 +124,7 @@ impl Producer {
             Input::Timer(Timer::Client(timer)) => self.on_timer(timer, caller, ctx),
             Input::Timer(Timer::App(AppTimer::Reopen)) => self.call(ProducerCall::Reopen, ctx),
             Input::Timer(_) => {}
-            // Only a relay gets this command: it ends together with its consumer.
+            // Only the producer inside a consumer's process gets this command: it ends together with its consumer.
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
             Input::LocalCall(LocalCall::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
@@ -183,13 +183,13 @@ impl Producer {
         }
     }
 
-    /// What it shows to a broker now.
+    /// The credentials that the producer currently presents to brokers, if any.
     #[must_use]
     pub fn login(&self) -> Option<&Arc<Login>> {
         self.requests.login()
     }
 
-    /// `client.id`; empty if it has none, and so shares no quota.
+    /// The producer's `client.id`. Empty if it has none, and so shares no quota.
     #[must_use]
     pub fn client_id(&self) -> &str {
         &self.config.client_id
@@ -207,7 +207,8 @@ impl Producer {
         self.accumulator.buffered_bytes()
     }
 
-    /// End of the throttling by brokers whose quota the producer has exceeded; the latest of all brokers.
+    /// Returns when the last broker stops throttling the producer for exceeding its quota, or `None` if it is not
+    /// throttled now.
     #[must_use]
     pub fn throttled_until(&self, now: Micros) -> Option<Micros> {
         self.requests.last_throttled_until(now)

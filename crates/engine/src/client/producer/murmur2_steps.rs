@@ -12,7 +12,7 @@ pub struct Murmur2Steps {
     pub words: Vec<WordStep>,
     /// Steps for the last one to three bytes, if any are left.
     pub tail: Option<TailStep>,
-    /// The final mixing.
+    /// The steps of the final bit mixing.
     pub end: FinalSteps,
     /// The hash as a signed number, as in Java.
     pub hash: i32,
@@ -25,17 +25,17 @@ pub struct Murmur2Steps {
 /// Steps for four bytes of the key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WordStep {
-    /// The four bytes.
+    /// The four bytes of the key that this step hashes.
     pub bytes: [u8; 4],
     /// The bytes as a little-endian number.
     pub k: u32,
     /// `k * m`.
     pub k_times_m: u32,
-    /// `k ^ (k >>> 24)`, of `k_times_m`.
+    /// `k_times_m ^ (k_times_m >>> 24)`.
     pub k_shifted: u32,
     /// `k_shifted * m`.
     pub k_mixed: u32,
-    /// `h * m`, of the previous hash.
+    /// `h * m`, where `h` is the hash before these four bytes.
     pub h_times_m: u32,
     /// `h ^ k`: the hash after these four bytes.
     pub h: u32,
@@ -44,7 +44,7 @@ pub struct WordStep {
 /// Steps for the last bytes of the key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TailStep {
-    /// One to three bytes.
+    /// The last one to three bytes of the key.
     pub bytes: Vec<u8>,
     /// The bytes as a little-endian number.
     pub k: u32,

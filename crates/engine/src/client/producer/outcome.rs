@@ -161,7 +161,7 @@ impl Producer {
 
     /// Puts a batch back into its queue. Without idempotence the batch goes to the front, so two batches of a partition
     /// that fail one after the other are swapped: more than one request in flight can reorder records. With
-    /// idempotence, the sequence number decides the place.
+    /// idempotence, the batch is inserted in sequence order.
     pub(super) fn put_back(&mut self, partition: u32, batch: QueuedBatch) {
         if self.config.is_idempotent() {
             self.accumulator.insert_in_order(partition, batch);

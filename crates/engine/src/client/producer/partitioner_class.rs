@@ -20,7 +20,7 @@ pub enum ByKey {
 }
 
 impl ByKey {
-    /// The hash rule, if the key decides.
+    /// The hash rule, or `None` if the key does not decide the partition.
     #[must_use]
     pub fn hash(self) -> Option<KeyHash> {
         match self {
@@ -53,7 +53,7 @@ pub struct NamedPartitioner {
 }
 
 impl NamedPartitioner {
-    /// Combines the two rules under a name.
+    /// Creates a partitioner from its rules for records with and without a key.
     #[must_use]
     pub const fn new(name: &'static str, by_key: ByKey, without_key: Keyless) -> Self {
         Self {
@@ -106,7 +106,7 @@ impl NamedPartitioner {
         general.chain(of_clients)
     }
 
-    /// The partition of a record with that key. `None` if the key does not decide.
+    /// Returns the partition of a record with this key. `None` if the partitioner gives the key no fixed partition.
     #[must_use]
     pub fn partition(self, key: &[u8], partitions: u32) -> Option<u32> {
         match self.by_key.hash() {
@@ -115,7 +115,7 @@ impl NamedPartitioner {
         }
     }
 
-    /// The common partition of all records without a key. `None` if there is none.
+    /// Returns the partition that gets all records without a key. `None` if they have no fixed partition.
     #[must_use]
     pub fn partition_without_key(self, partitions: u32) -> Option<u32> {
         match self.without_key {
@@ -126,13 +126,13 @@ impl NamedPartitioner {
     }
 }
 
-/// Rule of Java's client.
+/// The Java client's rule for keys: murmur2 with the sign bit cleared.
 const JAVA: ByKey = ByKey::Hashed(KeyHash::JAVA);
 const CRC32: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Crc32, Sign::Unsigned));
 const CRC32_OR_CHANCE: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Crc32, Sign::Unsigned).skipping_empty());
 const FNV1A: ByKey = ByKey::Hashed(KeyHash::new(Algorithm::Fnv1a, Sign::Absolute));
 
-/// A producer's rule for records without a given partition.
+/// The value of `partitioner.class`: how a producer chooses the partition of a record that specifies none.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PartitionerClass {
     /// A partitioner with a name.
@@ -148,12 +148,12 @@ impl Default for PartitionerClass {
 }
 
 impl PartitionerClass {
-    /// Values that [`PartitionerClass::parse`] accepts, worded to follow *must be*.
+    /// Describes the values that [`PartitionerClass::parse`] accepts. Worded to follow *must be* in an error message.
     pub(crate) const ALLOWED: &'static str = "default, round-robin, uniform-sticky, default-2.4, consistent_random, \
                                        murmur2_random, fnv1a_random, a client such as kafkajs, sarama or kafka-go, \
                                        prefix:3 or part:|:1, or several of them with commas between";
 
-    /// Reads a name. Returns `None` for an unknown one.
+    /// Parses the name of a partitioner, or a key part such as `prefix:3`. Returns `None` for anything else.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         if text.is_empty() {
@@ -165,7 +165,7 @@ impl PartitionerClass {
             .or_else(|| KeyPart::parse(text).map(PartitionerClass::KeyPart))
     }
 
-    /// The effect of a key.
+    /// How a record's key affects its partition.
     #[must_use]
     pub fn by_key(&self) -> ByKey {
         match self {

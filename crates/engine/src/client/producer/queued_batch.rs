@@ -13,33 +13,33 @@ pub(super) struct QueuedBatch {
     pub(super) ordinal: u32,
     /// Creation time, from which `delivery.timeout.ms` and `linger.ms` are measured.
     pub(super) created_us: Micros,
-    /// The time at which its last record is compressed. The batch cannot leave before.
+    /// The time at which compression of the last record ends. The batch cannot be sent earlier.
     pub(super) compressed_at_us: Micros,
     /// Bytes of `buffer.memory` that the batch holds.
     pub(super) held_bytes: u32,
     /// Whether the batch was split off one that was too large.
     is_split: bool,
-    /// Reason for which the batch waits again, after a retry or a split.
+    /// Why the batch was requeued: a retry or a split. `None` if it never was.
     pub(super) again: Option<BatchWhy>,
     /// Whether `delivery.timeout.ms` has expired in flight. The application has the error, so a response no longer
     /// changes the outcome.
     pub(super) expired: bool,
-    /// Number of attempts.
+    /// The number of send attempts so far.
     pub(super) attempts: u32,
     /// Leader epoch of the last attempt.
     pub(super) sent_in_epoch: LeaderEpoch,
     /// Earliest time of the next attempt after an error.
     pub(super) retry_at_us: Micros,
-    /// The event that added the first record.
+    /// The trace event that added the first record, or that of the latest retry or split.
     pub(super) cause: EventId,
 }
 
 #[derive(Debug, Clone)]
 pub(super) enum BatchState {
     Open(BatchBuilder),
-    /// Closed because a record did not fit.
+    /// The batch takes no more records, because one did not fit.
     Closed(BatchBuilder),
-    /// Already sent at least once.
+    /// The batch is in its final form, and has been sent or split off a larger one.
     Built(Rc<Batch>),
 }
 

@@ -1,4 +1,4 @@
-//! What a producer does when its user lacks a permission, or cannot authenticate. The recordings are in
+//! How a producer handles authentication and authorization failures. The recordings of real clusters are in
 //! `tests/stories/recorded/security.json`.
 
 use super::{Caller, Pending, Producer};
@@ -10,25 +10,29 @@ use crate::trace::{Fact, Permission};
 use crate::wire::{AclOperation, AuthenticationFailure, Channel, Login, MetadataImage};
 use std::sync::Arc;
 
-/// The longest wait for the next attempt. A library with a longer `retry.backoff.max.ms` starts over with each `send()`.
+/// The maximum metadata backoff after an authentication or authorization failure. A library with a longer
+/// `retry.backoff.max.ms` starts over with each `send()`.
 const LONGEST_BACKOFF_US: Micros = 1_000_000;
 
-/// What refusals have left behind.
+/// The state that authentication and authorization failures leave in a producer.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Refusals {
-    /// Whether an authentication has failed since the last metadata. Java's producer then drops them (KIP-899).
+    /// Whether authentication has failed since the last metadata response. Java's producer then drops its metadata
+    /// (KIP-899).
     is_signed_out: bool,
-    /// The topics that the last metadata hide, by their place among the producer's topics.
+    /// The topics that the last metadata response reported as unauthorized, each with its index among the producer's
+    /// topics.
     hidden: Vec<(usize, TopicId)>,
-    /// Whether the request for the first producer id has failed with an authentication. Java's producer never repeats
-    /// it.
+    /// Whether authentication failed before the producer got its first producer id. Java's producer never requests one
+    /// again.
     pub(super) has_given_up_id: bool,
-    /// The topic whose refusal has ended a producer with [`Quirk::ProducerEnds`].
+    /// The topic whose authorization failure has stopped a producer with [`Quirk::ProducerEnds`] for good.
     ended_by: Option<TopicId>,
 }
 
 impl Refusals {
-    /// Whether `send()` to the topic at that place waits for the next metadata.
+    /// Whether an authentication or authorization failure makes `send()` wait for the next metadata. `topic` is an
+    /// index among the producer's topics.
     #[inline]
     pub(super) fn blocks(&self, topic: usize) -> bool {
         self.is_signed_out || self.refused(topic).is_some()
@@ -41,7 +45,8 @@ impl Refusals {
 }
 
 impl Producer {
-    /// Whether it was refused at its first authentication, and so never writes. Only a new producer helps.
+    /// Whether authentication failed before the producer got its producer id, so that it never writes. Only a new
+    /// producer recovers.
     pub fn has_given_up_id(&self) -> bool {
         self.refusals.has_given_up_id
     }
@@ -56,8 +61,8 @@ impl Producer {
         Permission::on_topic(self.requests.user(), AclOperation::Write, topic, ctx.dictionary())
     }
 
-    /// Records the permission that a failed batch has lacked. The request for a producer id also needs Write on a
-    /// topic.
+    /// Records the missing permission of a batch that failed authorization. The request for a producer id also needs
+    /// Write on a topic.
     #[cold]
     pub(super) fn on_batch_refused(&mut self, partition: u32, error: ErrorCode, ctx: &mut Ctx) {
         let Some(id) = self.metadata.partition_id(partition) else {
@@ -79,7 +84,8 @@ impl Producer {
         }
     }
 
-    /// Fails the calls of `send()` that wait for a topic which the metadata hide (`Metadata.maybeThrowExceptionForTopic`).
+    /// Fails the blocked `send()` calls for topics that the metadata reports as unauthorized
+    /// (`Metadata.maybeThrowExceptionForTopic`).
     #[cold]
     pub(super) fn notice_hidden_topics(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let names = std::iter::once(&self.config.topic).chain(self.metadata.other_topics());
@@ -103,8 +109,8 @@ impl Producer {
         self.fail_blocked(error, &refusal, caller, ctx);
     }
 
-    /// Handles a broker's refusal of the login, which ends the connection. Batches wait for the next attempt, and
-    /// `send()` fails (`Metadata.fatalError`).
+    /// Handles a failed authentication, which closes the connection. Batches wait for the next attempt, and `send()`
+    /// fails (`Metadata.fatalError`).
     #[cold]
     pub(super) fn on_authentication_failed(
         &mut self,

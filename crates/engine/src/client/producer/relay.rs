@@ -13,25 +13,24 @@ use crate::node::Ctx;
 use crate::trace::Fact;
 use std::sync::Arc;
 
-/// Records that a relay has not finished. Bounded by its consumer: at most the records of one poll, or its dead
-/// letters.
+/// The state of a producer in a consumer's process: the records that have no outcome yet. Bounded by the consumer to
+/// the records of one poll, or their dead letters.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Relay {
     /// Records that are not in a batch yet.
     waiting: Vec<RelayedRecord>,
-    /// The records that are in a batch: the index of the partition, the record's ordinal in that partition, and the
-    /// number that identifies its `send()`.
+    /// The records that are in a batch, as (partition index, ordinal in that partition, id of the `send()` call).
     batched: Vec<(u32, u32, u32)>,
-    /// Number of topics for results. They are the first of the further topics.
+    /// The number of output topics. These come first among the producer's additional topics.
     outputs: usize,
-    /// Index of the dead-letter topic, which is the last of the further topics.
+    /// The index of the dead-letter topic among the producer's topics, where it comes last.
     dead_letters: usize,
-    /// The records that the last response has named as invalid.
+    /// The records that the last Produce response reported as invalid, as (partition, index in the batch).
     pub(super) record_errors: Vec<(PartitionId, u32)>,
 }
 
 impl Relay {
-    /// The place of a destination among the producer's topics.
+    /// Returns the index of a destination among the producer's topics.
     fn place_of(&self, to: Destination) -> usize {
         match to {
             Destination::Main => 0,
@@ -43,14 +42,15 @@ impl Relay {
 }
 
 impl Producer {
-    /// The place of a record's topic among the producer's topics.
+    /// Returns the index of a record's topic among the producer's topics. The main topic is 0.
     pub(super) fn topic_of(&self, pending: &Pending) -> usize {
         let mut waiting = self.relay.waiting.iter();
         let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.ticket);
         relayed.map_or(0, |relayed| self.relay.place_of(relayed.to))
     }
 
-    /// Turns the producer into a relay that writes to these topics for results, retries and dead letters.
+    /// Turns the producer into a relay that also writes to these output topics, retry topics (`tiers`) and dead-letter
+    /// topic.
     pub(crate) fn make_relay(&mut self, outputs: Vec<Arc<str>>, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
         self.relay.outputs = outputs.len();
         self.relay.dead_letters = outputs.len() + tiers.len() + 1;
@@ -133,7 +133,7 @@ impl Producer {
         self.relay.waiting.remove(index);
         match self.add_to_transaction(place, ctx) {
             Ok(()) => self.relay.batched.push((place, ordinal, ticket)),
-            // `send()` throws only what is no `ApiException`.
+            // `send()` passes an `ApiException` to the callback, and throws any other exception.
             Err(Thrown {
                 class: class @ Exception::Of(_),
                 ..
@@ -186,7 +186,7 @@ impl Producer {
         }
     }
 
-    /// Removes the relayed records of a batch from the list. Returns their ordinals and tickets.
+    /// Stops tracking the relayed records of a batch. Returns the ordinal and the `send()` id of each.
     fn take_batched(&mut self, partition: u32, batch: &QueuedBatch) -> Vec<(u32, u32)> {
         if self.relay.batched.is_empty() {
             return Vec::new();

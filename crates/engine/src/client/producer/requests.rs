@@ -9,8 +9,8 @@ use crate::trace::Fact;
 use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBody};
 
 impl Producer {
-    /// Sends a request to any broker. If the only candidate has a lost connection, tests that connection first; the
-    /// sender's next round then sends the request. Returns the correlation id of a request that was sent.
+    /// Sends a request to the least loaded broker, and returns its correlation id. Returns `None` if no broker is
+    /// ready. A disconnected candidate is probed first, and a later iteration of the sender sends the request.
     pub(super) fn ask_any(&mut self, body: RequestBody, ctx: &mut Ctx) -> Option<u32> {
         let known = self.metadata.brokers();
         let mut found = self.requests.least_loaded(known, ctx);
@@ -26,7 +26,7 @@ impl Producer {
         None
     }
 
-    /// Sends a Metadata request on a lost connection, to test whether the broker is back.
+    /// Probes a disconnected broker with a Metadata request, once the reconnect backoff is over.
     pub(super) fn test_connection(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         if self.requests.can_connect(broker, ctx.now()) {
             self.requests.send(broker, 0, RequestBody::Metadata, ctx);
@@ -68,7 +68,8 @@ impl Producer {
     /// transactions no coordinator is needed (`Sender.runOnce`,
     /// `TransactionManager.bumpIdempotentEpochAndResetIdIfNeeded`).
     pub(super) fn has_producer_id(&mut self, ctx: &mut Ctx) -> bool {
-        // A producer with transactions gets its id from its coordinator. Until then its batches only grow older.
+        // A transactional producer gets its id from its coordinator. Until then its batches wait, and their delivery
+        // timeout runs.
         if !self.config.is_idempotent() || self.transactions.is_some() || self.idempotence.identity().is_some() {
             return true;
         } else if self.refusals.has_given_up_id {

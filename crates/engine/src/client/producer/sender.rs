@@ -1,4 +1,4 @@
-//! The sender: each round sends the batches that are ready.
+//! The producer's sender loop: each iteration sends the batches that are ready.
 
 use super::Producer;
 use super::accumulator::Readiness;
@@ -22,7 +22,7 @@ pub(super) struct Sender {
     pub(super) id_alarm: Alarm,
     pub(super) id_not_before_us: Micros,
     latencies: NodeLatencies,
-    /// The brokers whose connection was last lost by a refusal, and not by a timeout.
+    /// The brokers whose last connection was refused or closed by the broker, and did not time out.
     pub(super) refused_by: BrokerSet,
 }
 
@@ -30,7 +30,7 @@ pub(super) struct Sender {
 /// (`RecordAccumulator.ReadyCheckResult`).
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Ready {
-    /// One bit per broker; there are at most nine.
+    /// The brokers with ready batches, as a bit mask by broker id. There are at most nine brokers.
     pub(super) brokers: u16,
     /// Earliest time at which another partition is ready.
     pub(super) wake: Option<Micros>,
@@ -38,7 +38,7 @@ pub(super) struct Ready {
     leaderless: bool,
 }
 
-/// Batches of a Produce request without a response yet, each with its partition.
+/// The batches of one Produce request in flight, each with its partition.
 #[derive(Debug, Clone)]
 pub(super) struct SentBatches {
     pub(super) correlation: u32,
@@ -50,7 +50,7 @@ impl Sender {
         u32::try_from(self.requests.len()).unwrap_or(u32::MAX)
     }
 
-    /// Schedules a round for this moment.
+    /// Schedules an iteration of the sender for the current time.
     pub(super) fn wake(&mut self, ctx: &mut Ctx) {
         self.alarm.arm(ctx.now(), ClientTimer::Sender, ctx);
     }
@@ -83,7 +83,8 @@ impl Producer {
         }
     }
 
-    /// Runs one round (`Sender.runOnce`): first the producer's epoch, metadata and id, then the batches that are ready.
+    /// Runs one iteration of the sender (`Sender.runOnce`): updates the producer's epoch, metadata and id as needed,
+    /// then sends the batches that are ready.
     pub(super) fn run_sender(&mut self, ctx: &mut Ctx) {
         let trigger = ctx.cause();
         if let Some(epoch) = self.idempotence.turn() {
@@ -100,7 +101,7 @@ impl Producer {
         ctx.set_cause(trigger);
     }
 
-    /// Sends the batches that are ready, and schedules the next round (`Sender.sendProducerData`).
+    /// Sends the batches that are ready, and schedules the sender's next iteration (`Sender.sendProducerData`).
     fn send_ready(&mut self, ctx: &mut Ctx) {
         if self.config.counts_unreachable && !self.config.is_idempotent() {
             self.count_unreachable(ctx);
@@ -150,8 +151,8 @@ impl Producer {
     }
 
     /// Returns whether the partition is muted. With a maximum of one request in flight, a partition is muted during its
-    /// request, so that no batch can overtake a retry (`RecordAccumulator.mutePartition`). A partition outside the
-    /// transaction waits in the same way.
+    /// request, so that no batch can overtake a retry (`RecordAccumulator.mutePartition`). A partition that has not
+    /// been added to the transaction is muted, too.
     #[inline(always)]
     pub(super) fn is_muted(&self, partition: u32) -> bool {
         (self.config.max_in_flight == 1 && self.sender.has_in_flight(partition))
@@ -204,7 +205,7 @@ impl Producer {
         });
     }
 
-    /// Sends requests to a broker while a batch is ready and another request may be in flight.
+    /// Sends Produce requests to a broker until no batch is ready or the in-flight limit is reached.
     fn send_to(&mut self, broker: BrokerId, ctx: &mut Ctx) {
         let trigger = ctx.cause();
         while self.requests.can_send_more(broker) && self.has_ready(broker, ctx.now()) {

@@ -12,7 +12,7 @@ impl Producer {
     pub(super) fn count_unreachable(&mut self, ctx: &mut Ctx) {
         for partition in 0..self.accumulator.partitions() {
             let error = match self.metadata.leader(partition) {
-                // A silent broker refuses nothing, so the attempt lasts until its timeout.
+                // An unresponsive broker does not refuse the connection, so the attempt lasts until its timeout.
                 Some(leader) if self.requests.is_ready(leader) || !self.sender.refused_by.contains(leader) => continue,
                 Some(leader) => {
                     self.test_connection(leader, ctx);
@@ -25,7 +25,7 @@ impl Producer {
             }
             let epoch = self.metadata.leader_epoch(partition);
             let waiting: Vec<QueuedBatch> = std::iter::from_fn(|| self.accumulator.pop(partition)).collect();
-            // Each batch goes back to the front, so the newest goes first.
+            // Each batch is put back at the front of the queue, so the newest is handled first.
             for mut batch in waiting.into_iter().rev() {
                 if batch.backs_off(ctx.now(), epoch) {
                     self.accumulator.push_front(partition, batch);

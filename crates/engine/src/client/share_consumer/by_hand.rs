@@ -1,5 +1,5 @@
-//! An application that is driven from outside, call by call, as a program drives a `ShareConsumer`. It serves to
-//! compare this client with real ones. The other applications poll and process by themselves.
+//! An application that is driven from outside, call by call, as a program drives a `ShareConsumer`. Used to compare
+//! this client with real ones. All other applications poll and process by themselves.
 
 use super::{Fetched, ShareConsumer};
 use crate::base::{BrokerId, ErrorCode, Offset, PartitionId};
@@ -7,7 +7,7 @@ use crate::node::Ctx;
 use crate::server::share::{AcknowledgementMode, ShareCall};
 use crate::wire::{AcknowledgeType, ShareFetchResponse};
 
-/// An `IllegalStateException` of the client.
+/// A call for which the share consumer throws an `IllegalStateException`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IllegalCall {
     /// `acknowledge()` in implicit mode.
@@ -20,12 +20,12 @@ pub enum IllegalCall {
 
 /// A record, as `poll()` returns it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs)] // Plain data.
 pub struct Delivered {
-    /// Index of its partition.
+    /// The index of the record's partition.
     pub partition: u16,
-    /// The record's offset.
     pub offset: Offset,
-    /// `deliveryCount()`.
+    /// The number of times that the record has been delivered (`deliveryCount()`).
     pub delivery_count: u16,
 }
 
@@ -34,18 +34,19 @@ pub struct Delivered {
 pub struct Acknowledged {
     /// Index of the partition.
     pub partition: u16,
-    /// The acknowledged records.
+    /// The offsets of the acknowledged records.
     pub offsets: Vec<Offset>,
     /// [`ErrorCode::None`], or why the acknowledgements failed.
     pub error: ErrorCode,
 }
 
-/// The state of an application that is driven from outside.
+/// The state of a share consumer's application that is driven from outside, call by call.
 #[derive(Debug, Clone, Default)]
 pub struct ShareByHand {
     pub(super) has_begun: bool,
     is_polling: bool,
-    /// Returned records whose acknowledgements were not queued yet, each with its latest acknowledgement type.
+    /// Records returned by `poll()` whose acknowledgements are not queued yet, each with its latest acknowledgement
+    /// type, if any.
     held: Vec<(Fetched, Option<AcknowledgeType>)>,
     /// Acknowledgements to send.
     said: Vec<(Fetched, AcknowledgeType)>,
@@ -59,9 +60,9 @@ pub struct ShareByHand {
     pub returned: Vec<Delivered>,
     /// Results that the acknowledgement callback has received, until the caller removes them.
     pub told: Vec<Acknowledged>,
-    /// The exception of the last call.
+    /// The exception that the last call threw, if any.
     pub thrown: Option<IllegalCall>,
-    /// The error with which the coordinator has refused the member for good. `poll()` throws it.
+    /// The fatal error with which the coordinator rejected the member. `poll()` throws it.
     pub refused: Option<ErrorCode>,
 }
 
@@ -89,7 +90,7 @@ impl ShareByHand {
 }
 
 impl ShareConsumer {
-    /// The state of an application that is driven from outside; `None` for other applications.
+    /// The state of the application if it is driven from outside, call by call. `None` otherwise.
     #[must_use]
     pub fn hand(&self) -> Option<&ShareByHand> {
         self.hand.as_deref()
@@ -172,7 +173,8 @@ impl ShareConsumer {
         hand.held = records.into_iter().map(|record| (record, None)).collect();
     }
 
-    /// Continues the current call.
+    /// Advances an externally driven application: sends its acknowledgements, and fetches while its `poll()` waits for
+    /// records.
     pub(super) fn lead(&mut self, ctx: &mut Ctx) {
         let Some(hand) = &mut self.hand else { return };
         hand.has_come = hand.is_polling && !(hand.renewed.is_empty() && self.buffer.is_empty());

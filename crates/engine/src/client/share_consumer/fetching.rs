@@ -8,7 +8,7 @@ use crate::wire::{
     Api, RequestBody, ShareFetchRequest, ShareFetchResponse, SharePartitionRequest, SharePartitionResponse,
 };
 
-/// Pause after a broker has responded with an error. Metadata are requested meanwhile.
+/// The backoff after a ShareFetch response with an error. Metadata is refreshed meanwhile.
 const FETCH_RETRY_MS: u64 = 100;
 
 impl ShareConsumer {
@@ -94,7 +94,7 @@ impl ShareConsumer {
         let mut failed = false;
         for part in &fetched.partitions {
             failed |= part.error != ErrorCode::None || part.acknowledge_error == ErrorCode::NotLeaderOrFollower;
-            // A missing permission on the group shows with the next heartbeat.
+            // A missing permission on the group is reported by the next heartbeat.
             if part.error == ErrorCode::TopicAuthorizationFailed {
                 self.throw_if_refused(part.error, ctx);
             }

@@ -115,8 +115,8 @@ impl ShareConsumer {
                 });
                 self.throw_if_refused(error, ctx);
                 match (error, &mut self.hand) {
-                    // The name belongs to a group of another type, the user may not read the group, or the cluster has
-                    // no share groups. `poll()` throws, and no heartbeat follows.
+                    // The group id belongs to a group of another type, the user may not read the group, or the cluster
+                    // has no share groups. `poll()` throws, and no heartbeat follows.
                     (
                         ErrorCode::GroupIdNotFound
                         | ErrorCode::GroupAuthorizationFailed
@@ -138,6 +138,7 @@ impl ShareConsumer {
     pub(super) fn leave(&mut self, ctx: &mut Ctx) {
         let coordinator = self.membership.coordinator.broker();
         if let Some(broker) = coordinator.filter(|_| self.membership.epoch > 0) {
+            // A heartbeat with member epoch -1 leaves the group.
             self.heartbeat(broker, -1, ctx);
         }
     }

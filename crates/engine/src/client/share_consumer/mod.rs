@@ -48,13 +48,13 @@ pub struct ShareConsumer {
     done: Vec<Fetched>,
     /// Acknowledgements that were not sent yet.
     acknowledgements: ShortMap<PartitionId, Vec<AcknowledgementBatch>>,
-    /// Number of the current record's timer. Older timers are ignored.
+    /// The number of the processing timer for the current record. Timers with older numbers are ignored.
     round: u32,
-    /// Set if the application is driven from outside.
+    /// The state of an externally driven application. `None` if the application polls and processes by itself.
     hand: Option<Box<ShareByHand>>,
 }
 
-/// An acquired record.
+/// A record that the share consumer has fetched and acquired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Fetched {
     partition: PartitionId,
@@ -67,7 +67,7 @@ struct Fetched {
 }
 
 impl ShareConsumer {
-    /// A share consumer that is not started yet. `bootstrap` is `bootstrap.servers`.
+    /// Creates a share consumer that is not started yet. `bootstrap` is `bootstrap.servers`.
     #[must_use]
     pub fn new(number: u8, config: Arc<ShareConsumerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         Self {
@@ -90,7 +90,7 @@ impl ShareConsumer {
         }
     }
 
-    /// The consumer after a restart of its process, which makes it another member.
+    /// Returns the consumer after a restart of its process. The new incarnation joins the group as a new member.
     #[must_use]
     pub fn restarted(&self, number: u8, bootstrap: Arc<[BrokerId]>) -> Self {
         let mut next = Self::new(number, self.config.clone(), bootstrap);
@@ -102,7 +102,7 @@ impl ShareConsumer {
         next
     }
 
-    /// Handles one input.
+    /// Handles one input of the simulation: the start, a message, a timer or a command.
     #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         if self.is_closed {
@@ -205,7 +205,8 @@ impl ShareConsumer {
         }
     }
 
-    /// Continues as far as the last input allows.
+    /// Advances the consumer after an input: refreshes metadata, finds the coordinator, sends a heartbeat and polls,
+    /// each as needed.
     fn go_on(&mut self, ctx: &mut Ctx) {
         if self.hand.as_ref().is_some_and(|hand| !hand.has_begun) {
             return; // The first poll() joins the group.
@@ -245,8 +246,8 @@ impl ShareConsumer {
         self.begin_record(ctx);
     }
 
-    /// The records that `poll()` returns: whole batches, until there are at least `max.poll.records`
-    /// (`ShareFetchCollector.collect`).
+    /// Removes and returns the buffered records for one `poll()`: whole batches, until there are at least
+    /// `max.poll.records` (`ShareFetchCollector.collect`).
     fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<Fetched> {
         let most = self.config.consumer.max_poll_records.max(1) as usize;
         let ends = self.buffer.iter().skip(most - 1).position(|record| record.ends_batch);
@@ -264,7 +265,8 @@ impl ShareConsumer {
         ctx.timer_in(self.config.application.processing_us, AppTimer::Processed(self.round));
     }
 
-    /// Handles the end of the processing time of the first record in hand.
+    /// Ends the processing of the current record, which succeeds, fails or crashes the application. Then begins the
+    /// next one.
     fn finish_record(&mut self, ctx: &mut AppCtx) {
         let Some(record) = self.in_hand.pop_front() else {
             return;
@@ -326,7 +328,8 @@ impl ShareConsumer {
         self.settle(record, kind);
     }
 
-    /// Finishes a record. Only in explicit mode is it acknowledged with its result.
+    /// Finishes a processed record. Explicit mode acknowledges it with `kind`; implicit mode leaves it for the next
+    /// `poll()` to accept.
     fn settle(&mut self, record: Fetched, kind: AcknowledgeType) {
         match self.config.acknowledgement_mode {
             AcknowledgementMode::Implicit => self.done.push(record),

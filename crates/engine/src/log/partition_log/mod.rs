@@ -22,16 +22,17 @@ pub struct Log {
     end: Offset,
     /// The cleaner's checkpoint.
     pub(super) cleaned_to: Offset,
-    /// Offsets before this one may have been compacted, here or at the leader.
+    /// Offsets before this one may have been compacted, on this replica or on the leader.
     pub(super) gaps_before: Offset,
     pub(super) rewrites: u32,
-    /// The offset up to which the broker has seen the log in the remote store.
+    /// The offset up to which the broker knows the log to be in the remote store.
     pub(super) tiered_end: Offset,
     epochs: LeaderEpochs,
     pub(super) producers: ProducerStates,
-    /// The producers as they were before the first segment. Kafka has this in a snapshot file.
+    /// The producer state as of the start of the first segment. Kafka keeps this in a snapshot file.
     pub(super) snapshot: ProducerStates,
-    /// The ends of earlier truncations, ascending. Kafka writes a snapshot after each, and at each roll.
+    /// The offsets to which the log was truncated, ascending. Kafka writes a producer snapshot after each truncation,
+    /// and at each roll.
     snapshot_offsets: Vec<Offset>,
     pub(super) page_cache: PageCache,
 }
@@ -45,7 +46,7 @@ impl Default for Log {
 /// The records removed by a truncation.
 #[derive(Debug, Clone)]
 pub struct Removed {
-    /// Number of records.
+    /// The number of removed records.
     pub records: u64,
     /// The first removed batches, oldest first: at least [`Removed::KEPT`] records, or all.
     pub first: Vec<LogEntry>,
@@ -83,7 +84,7 @@ impl Log {
         &self.config
     }
 
-    /// Takes over new settings of the topic.
+    /// Applies new settings of the topic to the log.
     pub fn configure(&mut self, config: &Arc<LogConfig>) {
         self.config = config.clone();
     }
@@ -98,13 +99,13 @@ impl Log {
         self.segments.get(index + 1).map_or(self.end, |next| next.base)
     }
 
-    /// The place of the segment that an offset belongs to.
+    /// Returns the index of the segment that contains `offset`, or 0 for an offset before the first segment.
     #[inline]
     pub(crate) fn segment_of(&self, offset: Offset) -> usize {
         self.segments.partition_point(|segment| segment.base <= offset).max(1) - 1
     }
 
-    /// The indexes of the segment at that index.
+    /// Builds the offset index and the time index of the segment at position `index`.
     pub fn indexes(&self, index: usize) -> Indexes {
         self.reread_segment(index).1
     }
@@ -122,7 +123,7 @@ impl Log {
 
     /// The number of records in all segments.
     pub fn records(&self) -> u64 {
-        // Without gaps and markers, the offsets tell that. Counting would be slow for a long log.
+        // Without gaps and markers, the count follows from the offsets. Counting would be slow for a long log.
         if self.gaps_before == 0 && self.producers.is_without_transactions() {
             return self.end - self.start;
         }
@@ -169,15 +170,16 @@ impl Log {
         self.epochs.latest()
     }
 
-    /// Where an epoch ends in this log ([`LeaderEpochs::end_offset_for`]).
+    /// Returns the end offset of a leader epoch in this log ([`LeaderEpochs::end_offset_for`]). `None` for an epoch
+    /// above all known ones.
     pub fn end_offset_for(&self, epoch: LeaderEpoch) -> Option<EpochEnd> {
         let found = self.epochs.end_offset_for(epoch, self.end)?;
         debug_assert!(found.end_offset <= self.end, "an epoch ends within the log");
         Some(found)
     }
 
-    /// The offset from which this log differs from its leader's. Asks the same questions as
-    /// a follower (KIP-101, KIP-279).
+    /// Returns the offset at which this log diverges from its leader's. Uses the same leader epoch lookups as a
+    /// follower that truncates (KIP-101, KIP-279).
     pub fn parts_at(&self, leader: &Log) -> Offset {
         let mut asked = self.latest_epoch();
         let mut end = self.end;
@@ -201,7 +203,7 @@ impl Log {
         self.epochs.assign(epoch, self.end);
     }
 
-    /// Appends as leader and assigns offsets. Returns the first one.
+    /// Appends a batch as the leader, and assigns its offsets. Returns its base offset.
     pub fn append(&mut self, batch: Rc<Batch>, leader_epoch: LeaderEpoch) -> Offset {
         let base_offset = self.end;
         self.maybe_roll(batch.size_bytes(), batch.max_timestamp(), base_offset);
@@ -213,14 +215,15 @@ impl Log {
         base_offset
     }
 
-    /// Whether a fetch that begins with this batch can be appended. The leader's log start offset can be inside a
-    /// batch, and only an empty log goes back to its beginning (`Partition.appendRecordsToFollowerOrFutureReplica`).
+    /// Whether a follower can append fetched batches that begin with `first`. A batch that begins before the log end is
+    /// accepted only by an empty log: the leader's log start offset can be inside that batch
+    /// (`Partition.appendRecordsToFollowerOrFutureReplica`).
     pub(crate) fn can_follow(&self, first: &LogEntry) -> bool {
         first.base_offset >= self.end || self.start == self.end && self.bytes() == 0
     }
 
-    /// Appends fetched batches with the leader's offsets, all to one segment, if it [can](Self::can_follow). A
-    /// compacted leader leaves gaps. Returns the number of offsets.
+    /// Appends fetched batches to one segment with the leader's offsets, if the log [can](Self::can_follow) accept
+    /// them. A compacted leader leaves gaps. Returns by how many offsets the log end has advanced.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
         let Some(first) = entries
             .first()
@@ -278,13 +281,13 @@ impl Log {
         &self.producers
     }
 
-    /// Like [`Log::producers`], to let producers expire.
+    /// Like [`Log::producers`], but mutable, so that the broker can expire producers.
     pub fn producers_mut(&mut self) -> &mut ProducerStates {
         &mut self.producers
     }
 
-    /// Restores the producer state after a restart, from a snapshot at the log end. A clean shutdown has written it. Or
-    /// else the recovery writes it, after it has read the records (`LogLoader.recoverSegment`).
+    /// Restores the producer state after a restart, from a snapshot at the log end. After an unclean shutdown, log
+    /// recovery first rebuilds that snapshot from the records (`LogLoader.recoverSegment`).
     pub(crate) fn reload_producers(&mut self, after_clean_stop: bool, now: Micros, expiration_us: Micros) {
         if !after_clean_stop {
             self.rebuild_producers();
@@ -292,7 +295,7 @@ impl Log {
         self.producers.reload_from_snapshot(now, expiration_us);
     }
 
-    /// Kafka loads the latest snapshot, and reads the log from there.
+    /// Rebuilds the producer state as Kafka does: loads the latest snapshot, and replays the log from there.
     fn rebuild_producers(&mut self) {
         let rolled = self.segments[self.segments.len() - 1].base;
         let latest = self
@@ -386,7 +389,7 @@ impl Log {
         }
     }
 
-    /// Lets the log end at an offset after its last batch. All of it counts as flushed.
+    /// Sets the log end offset to `end`, which may be beyond the last batch, and marks the whole log as flushed.
     pub(super) fn continue_at(&mut self, end: Offset) {
         debug_assert!(end >= self.end, "the log end moves forward");
         self.end = end;
@@ -429,7 +432,8 @@ impl Log {
         taken
     }
 
-    /// The bytes that a read would return, up to `enough`. For parked fetches.
+    /// The size of the batches that a read from `from` below `up_to` would return. Stops counting once it reaches
+    /// `enough`. Used for delayed fetches.
     pub(crate) fn bytes_between(&self, from: Offset, up_to: Offset, enough: u64) -> u64 {
         if from >= up_to {
             return 0;
@@ -450,7 +454,7 @@ impl Log {
         self.entries.from(offset)
     }
 
-    /// The entries that have offsets from `from` to before `to`.
+    /// The batches that overlap the offsets `from..to`.
     pub fn entries_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
         self.entries.from(from).take_while(move |entry| entry.base_offset < to)
     }

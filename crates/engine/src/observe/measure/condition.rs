@@ -5,7 +5,7 @@ use crate::setup::decimal;
 use crate::sim::Focus;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
-/// The signs, each with the results of a comparison that it accepts. Longer signs come first.
+/// The comparison operators, each with the orderings that satisfy it. Longer operators come first.
 const SIGNS: [(&str, &[Ordering]); 7] = [
     (">=", &[Greater, Equal]),
     ("<=", &[Less, Equal]),
@@ -16,7 +16,7 @@ const SIGNS: [(&str, &[Ordering]); 7] = [
     ("=", &[Equal]),
 ];
 
-/// A condition on the run at one moment.
+/// A comparison of a measure with a number, such as `lag > 100`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Condition {
     measure: &'static Measure,
@@ -26,7 +26,8 @@ pub struct Condition {
 }
 
 impl Condition {
-    /// Reads `measure sign number`, with an optional partition after the measure. The number has the measure's unit.
+    /// Parses `measure operator number`, with an optional partition after the measure. The number has the measure's
+    /// unit.
     ///
     /// # Errors
     ///

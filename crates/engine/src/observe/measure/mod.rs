@@ -13,22 +13,23 @@ pub use readings::Readings;
 use crate::setup::did_you_mean;
 use crate::sim::Focus;
 
-/// A number that can be read from a run.
+/// A named metric that can be read from a run.
 pub struct Measure {
     /// Name in scenario files and in `partitura run --json`.
     pub name: &'static str,
-    /// The subjects for which the measure exists.
+    /// Whether the measure exists for the run, for a partition or for a key.
     pub of: MeasureScope,
-    /// Unit of the value in files.
+    /// The unit of the value in scenario files and exports.
     pub unit: Unit,
-    /// Description, without a capital letter and a full stop.
+    /// A description that starts in lower case and has no final full stop.
     pub about: &'static str,
-    /// Place in the comparison of two runs. `None` if the measure is not compared.
+    /// The measure's row in the comparison of two runs. `None` if the measure is not compared.
     pub compared: Option<Compared>,
     read: fn(&Readings) -> Option<u64>,
 }
 
-/// The subjects for which a measure exists. If a measure is not kept by key, `key` selects the key's partition.
+/// The levels at which a measure exists: run, partition or key. If a measure is not kept by key, `key` selects the
+/// key's partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MeasureScope {
     /// The run as a whole.
@@ -45,33 +46,33 @@ pub enum MeasureScope {
     Any,
 }
 
-/// Unit of a measure. Some [`Readings`] are more precise than the values in files.
+/// The unit of a measure in scenario files and exports. For some units, [`Readings`] returns a more precise value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Unit {
     /// Records, messages, partitions and the like.
     Count,
     /// Microseconds.
     Us,
-    /// Milliseconds. The reading is in microseconds.
+    /// Milliseconds. The raw reading is in microseconds.
     Ms,
     /// Bytes.
     Bytes,
     /// Thousandths of a whole.
     Permille,
-    /// Hundredths of an average. The reading is in thousandths.
+    /// A ratio to an average, in hundredths. The raw reading is in thousandths.
     Hundredths,
-    /// Number of a broker; 0 for none.
+    /// A broker id; 0 for none.
     Broker,
-    /// Number of a consumer; 0 for none.
+    /// A consumer number; 0 for none.
     Consumer,
 }
 
-/// Place of a measure in the comparison of two runs.
+/// The row of a measure in the table that compares two runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Compared {
     /// Title of the section.
     pub section: &'static str,
-    /// Label of the line.
+    /// The label of the row.
     pub label: &'static str,
     /// Whether a smaller or a larger value is better.
     pub better: Better,
@@ -111,7 +112,7 @@ impl Measure {
         table::MEASURES.iter().copied()
     }
 
-    /// Finds a measure by a name from a text. Code names a measure by its constant, such as [`Measure::LAG`].
+    /// Looks up a measure by a name from user input. In code, use its constant, such as [`Measure::LAG`].
     ///
     /// # Errors
     ///
@@ -143,7 +144,7 @@ impl Measure {
         names.join(",") + "\n"
     }
 
-    /// A line of that file: the current time, then the value of each measure for the run as a whole.
+    /// Formats one CSV row: the current time, then the value of each measure for the run as a whole.
     #[must_use]
     pub fn csv_line(measures: &[&Measure], world: Focus) -> String {
         let mut readings = Readings::new(world);
@@ -163,7 +164,7 @@ impl Measure {
         self.in_file(Readings::new(world).get(self, partition, key))
     }
 
-    /// Converts a reading to the unit of files. A missing reading is 0.
+    /// Converts a raw reading to the measure's `unit`. A missing reading becomes 0.
     fn in_file(&self, reading: Option<u64>) -> u64 {
         let reading = reading.unwrap_or(0);
         match self.unit {

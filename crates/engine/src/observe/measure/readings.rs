@@ -22,7 +22,7 @@ pub struct Readings<'w> {
     effects: OnceCell<EffectMetrics>,
 }
 
-/// The subject whose value is read.
+/// The run, partition or key for which a measure is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum MeasureSubject {
     Run,
@@ -44,14 +44,15 @@ impl<'w> Readings<'w> {
         }
     }
 
-    /// Value of a measure for the run or a partition, as [`Readings::get`] has it. 0 if there is none.
+    /// Returns the value of a measure for the run or a partition, in the units of [`Readings::get`]. Returns 0 if there
+    /// is none.
     #[must_use]
     pub fn value(&mut self, measure: &Measure, partition: Option<u16>) -> u64 {
         self.get(measure, partition, None).unwrap_or(0)
     }
 
-    /// Value for a partition, a key (or the key's partition), or the run. Times are in microseconds, also if files use
-    /// another unit.
+    /// Returns the raw value of a measure for a partition, a key (or the key's partition), or the run; `None` if it has
+    /// no value now. Times are always in microseconds, whatever the measure's unit.
     #[must_use]
     pub fn get(&mut self, measure: &Measure, partition: Option<u16>, key: Option<&str>) -> Option<u64> {
         let by_key = matches!(
@@ -76,7 +77,7 @@ pub(super) fn runs(process: ProcessState) -> bool {
     matches!(process, ProcessState::Running | ProcessState::ShuttingDown)
 }
 
-/// Parts of a run that the entries of the table use.
+/// Helpers for the entries of the table of measures.
 impl Readings<'_> {
     pub(super) fn counters(&self) -> &Counters {
         self.world.trace().counters()
@@ -92,7 +93,7 @@ impl Readings<'_> {
         owned.find(|owned| owned.partition == partition)?.read_replica
     }
 
-    /// A counter that is kept for the topic, by partition and by key.
+    /// Reads a counter for the current selection: `all` for the run, else the result of `partition` or `key`.
     pub(super) fn count(
         &self,
         all: u64,
@@ -114,13 +115,14 @@ impl Readings<'_> {
         self.world.reads()
     }
 
-    /// Percentile of the time from `send()` to the end of processing, accurate to 0.8 %.
+    /// Returns a percentile of the latency from `send()` to the end of processing, accurate to 0.8 %. `None` until a
+    /// record is processed.
     pub(super) fn percentile_us(&self, permille: u64) -> Option<Micros> {
         let latency = &self.world.reads().latency;
         (latency.count() > 0).then(|| latency.percentile_us(permille))
     }
 
-    /// Value for the selected key, 0 if the key is unknown, or `run` if no key is selected.
+    /// Returns `of` for the selected key, 0 if that key is unknown, or `run` if no key is selected.
     pub(super) fn of_key(&self, of: impl FnOnce(KeyId) -> u64, run: impl FnOnce() -> u64) -> u64 {
         match self.asked {
             MeasureSubject::Key(key) => key.map_or(0, of),
@@ -144,13 +146,13 @@ impl Readings<'_> {
         self.view().partitions.get(usize::from(index))
     }
 
-    /// Sum over all partitions, or the value of the selected one.
+    /// Sums `value` over all partitions, or returns it for the selected one.
     pub(super) fn partitions(&self, value: fn(&PartitionView) -> u64) -> u64 {
         let partitions = self.view().partitions.iter();
         partitions.filter(|row| self.is_asked(row.index)).map(value).sum()
     }
 
-    /// Load divided by capacity, for the partition's leader or for the busiest broker.
+    /// Returns load divided by capacity, in thousandths, for the selected partition or else for the busiest broker.
     pub(super) fn heat(&self) -> Option<u64> {
         let hottest = || {
             self.view()
@@ -173,7 +175,8 @@ impl Readings<'_> {
         replicas.any(|replica| replica.partition == partition && self.leads(replica))
     }
 
-    /// The leader replicas. A deposed leader that has not heard of its successor is none of them.
+    /// Returns the leader replicas of the selected partitions. Excludes a stale leader that has not yet learned of its
+    /// successor.
     pub(super) fn leaders(&self) -> impl Iterator<Item = &ReplicaView> {
         let replicas = self.view().replicas.iter();
         replicas.filter(move |replica| self.is_asked(replica.partition) && self.leads(replica))
@@ -184,7 +187,7 @@ impl Readings<'_> {
         replica.is_leader && partition.is_some_and(|partition| partition.leader == Some(replica.broker))
     }
 
-    /// Sum over the leaders, or the value of the selected partition's leader.
+    /// Sums `value` over the leader replicas of all partitions, or returns it for the selected partition's leader.
     pub(super) fn logs(&self, value: impl Fn(&Replica) -> u64) -> u64 {
         self.leader_logs().into_iter().map(value).sum()
     }
@@ -199,7 +202,7 @@ impl Readings<'_> {
         asked.filter_map(|index| self.world.leader_of(index)).collect()
     }
 
-    /// Number of tombstones, or of other records, that the leaders have from their log start offsets on.
+    /// Counts the tombstones (if `tombstones`) or the other records in the leaders' logs, from the log start offset on.
     pub(super) fn stored(&self, tombstones: bool) -> u64 {
         self.logs(|leader| {
             let (log, key) = (leader.log(), self.asked);
@@ -258,7 +261,8 @@ impl Readings<'_> {
         asked.map(|index| self.world.longest_unavailable_us(index)).max()
     }
 
-    /// Number of records in the busiest partition and in all partitions, and the number of partitions.
+    /// Returns the record count of the busiest partition, the record count of all partitions, and the number of
+    /// partitions.
     pub(super) fn spread(&self) -> (u64, u64, u64) {
         let sent = || self.view().partitions.iter().map(|row| row.sent);
         (sent().max().unwrap_or(0), sent().sum(), sent().count() as u64)
@@ -269,7 +273,7 @@ impl Readings<'_> {
         drains.filter(move |drain| self.is_asked(drain.partition))
     }
 
-    /// Longest time that a partition needs to drain, without those that never will.
+    /// Returns the longest time until a partition's lag reaches zero. Ignores partitions whose lag never will.
     pub(super) fn longest_drain_us(&self) -> Option<Micros> {
         let finite = self.drains().filter_map(|drain| match drain.when {
             Drains::In(us) => Some(us),
@@ -288,13 +292,13 @@ impl Readings<'_> {
         self.world.history()
     }
 
-    /// Partitions from the point of view of the group.
+    /// Returns the progress of the group in focus in each selected partition.
     pub(super) fn group(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let partitions = self.view().group.partitions.iter();
         partitions.filter(move |row| self.is_asked(row.partition))
     }
 
-    /// Partitions from the point of view of the other groups.
+    /// Returns the progress of the topic's other groups in each selected partition.
     pub(super) fn other_groups(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let view = self.view();
         // Groups that read retries or dead letters come last. They have no offsets in this topic.
@@ -304,7 +308,7 @@ impl Readings<'_> {
         partitions.filter(move |row| self.is_asked(row.partition))
     }
 
-    /// A counter of the work queue, if the topic has one.
+    /// Reads a counter of the work queue. Returns 0 if the topic does not feed the queue.
     pub(super) fn work(&self, value: impl FnOnce(&WorkCounters) -> u64) -> u64 {
         let has_queue = self.world.setup().topic_of_work_queue() == self.world.topic;
         if has_queue { value(&self.counters().work) } else { 0 }
@@ -324,7 +328,7 @@ impl Readings<'_> {
         Some(self.of_key(|key| metrics.longest_us(Some(key)), || metrics.longest_us(None)))
     }
 
-    /// Sum over the records of both regions.
+    /// Sums a mirroring metric over both source regions.
     pub(super) fn mirrored(&self, value: fn(Mirrored) -> u64) -> Option<u64> {
         Region::ALL
             .into_iter()
@@ -332,7 +336,7 @@ impl Readings<'_> {
             .sum()
     }
 
-    /// Sum over the partitions of all share groups.
+    /// Sums `value` over the partitions of all share groups.
     pub(super) fn shared(&self, value: fn(&SharePartitionView) -> u64) -> u64 {
         let groups = self.world.share_groups();
         groups.iter().flat_map(|group| &group.partitions).map(value).sum()

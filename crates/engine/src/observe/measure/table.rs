@@ -46,7 +46,7 @@ const COST: &str = "Cost";
 const GROUP: &str = "Group";
 
 measures! { |s|
-    // Load and delay.
+    // Load and latency.
     skew (Run, Hundredths) "records in the busiest partition, divided by the average. 1.00 is even"
         [LOAD "skew" Less] = { let (most, all, partitions) = s.spread(); (most * partitions * 1_000).checked_div(all) };
     p50_us (Run, Us) "half of the records took at most this long, from send() to the end of processing"
@@ -378,7 +378,7 @@ measures! { |s|
     written_in_west (Run) "records that producers have written in west"
         = s.world.mirrored_from(Region::West).map(|west| west.written);
 
-    // Other brokers.
+    // Other message brokers.
     rabbitmq_processed (Run) "messages that the consumers of RabbitMQ have processed, each counted once"
         = s.other(System::RabbitMq).map(Metrics::processed);
     rabbitmq_waiting (Run) "its messages without an acknowledgement"
@@ -420,7 +420,7 @@ measures! { |s|
     migration_differences (Run) "messages for both sides that only one has processed so far"
         = s.world.migration().map(|(migration, _)| migration.differences());
 
-    // Running it.
+    // Operations.
     alerts (Run) "alerts that fire" = s.world.alerts().len() as u64;
     at_min_isr (Run) "partitions with exactly min.insync.replicas in sync, in all topics: AtMinIsrPartitionCount"
         = s.world.metric(Metric::AtMinIsr);

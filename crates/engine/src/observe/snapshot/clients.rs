@@ -32,7 +32,7 @@ impl Focus<'_> {
             buffered_bytes: producer.buffered_bytes(),
             throttled_until_us: producer.throttled_until(self.now),
         });
-        // No broker knows what waits inside of a real client.
+        // No broker knows what is buffered inside a real client.
         let real = self.writes().real_producers.iter().map(|number| ProducerView {
             node: NodeId::External(*number),
             waiting: 0,
@@ -58,7 +58,8 @@ impl Focus<'_> {
             .collect()
     }
 
-    /// What its coordinator and the leaders know of a real member. What it has fetched stands for its position.
+    /// Builds the view of a real client's consumer from what its coordinator and the leaders know. Its fetch progress
+    /// serves as its position.
     fn real_consumer_view(&self, member: &RealMember) -> ConsumerView {
         let group = member.at_coordinator;
         let own = || {

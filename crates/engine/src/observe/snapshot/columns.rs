@@ -28,7 +28,7 @@ impl Focus<'_> {
         views.collect()
     }
 
-    /// The state of a node's process, and the time since when.
+    /// Returns the state of a node's process, and when it entered that state.
     pub(super) fn process(&self, node: NodeId) -> (ProcessState, Micros) {
         let process = self.processes.of(node);
         process.map_or((ProcessState::Running, 0), |process| (process.state, process.since_us))

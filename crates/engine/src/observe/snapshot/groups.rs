@@ -106,8 +106,8 @@ impl Focus<'_> {
         of_topic.collect()
     }
 
-    /// The group's committed offset: from its coordinator, or, while it has none, the latest that one of its consumers
-    /// knows.
+    /// Returns the group's committed offset from its coordinator. While the group has no coordinator, returns the
+    /// highest one that its consumers know.
     pub(crate) fn committed_by(&self, name: &str, group: Option<&Group>, id: PartitionId) -> Option<Offset> {
         if let Some(group) = group {
             return group.committed(id);
@@ -119,8 +119,8 @@ impl Focus<'_> {
         owned.max()
     }
 
-    /// The partition's owner, as the consumers of the group see it. If two consumers claim the partition, the one with
-    /// the higher generation: the other has not noticed yet that it lost the partition.
+    /// Returns the number of the consumer that believes it owns the partition. If two do, the higher generation wins:
+    /// the other has not yet noticed that it lost the partition.
     fn owner(&self, group: &str, partition: PartitionId) -> Option<u8> {
         let owners = self.consumers_of(group).filter(|(_, consumer)| {
             let mut owned = consumer.owned();

@@ -84,7 +84,7 @@ impl Focus<'_> {
 }
 
 impl World {
-    /// When a broker next checks retention, and when its cleaner next runs. `None` if the broker is down.
+    /// Returns the times of a broker's next retention check and next log cleaner run. `None` if the broker is down.
     #[must_use]
     pub fn next_log_tasks(&self, broker: BrokerId) -> Option<[Option<Micros>; 2]> {
         self.broker(broker)
@@ -105,8 +105,8 @@ impl World {
         self.processes.is_there(node)
     }
 
-    /// The end of the readable part of a partition. While the partition has no live leader, the highest high watermark
-    /// among its replicas: committed records do not disappear.
+    /// Returns the partition's high watermark. Without a live leader, returns the highest one among its replicas,
+    /// because committed records do not disappear.
     pub(crate) fn readable_end(&self, partition: PartitionId) -> Offset {
         let leader = self.image().leader(partition);
         if let Some(replica) = self.leader_replica(partition)

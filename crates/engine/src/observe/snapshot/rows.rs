@@ -68,8 +68,8 @@ impl Focus<'_> {
         views.collect()
     }
 
-    /// The position of the partition's owner in the group. `None` if the owner has no position yet. If two
-    /// consumers claim the partition, the higher position.
+    /// Returns the position of the partition's owner, or `None` if it has none yet. If two consumers claim the
+    /// partition, the higher position wins.
     fn position(&self, id: PartitionId) -> Option<Offset> {
         let living = self
             .consumers_of(self.group().name())
@@ -121,7 +121,7 @@ fn permille(part: u64, whole: u64) -> u32 {
     u32::try_from((part * 1000 + whole / 2).checked_div(whole).unwrap_or(0)).unwrap_or(1000)
 }
 
-/// Each record of a batch, as the batch's log entry and the record's place in the batch.
+/// Iterates over the records of a log entry, as pairs of the entry and the record's index in the batch.
 fn places(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize)> {
     (0..entry.batch.records().len()).map(move |place| (entry, place))
 }

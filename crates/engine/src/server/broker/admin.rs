@@ -1,5 +1,5 @@
-//! Requests of administrators. The broker answers those about its own groups and logs, and forwards the others to the
-//! active controller (KIP-590, `ForwardingManager`).
+//! Admin requests. The broker handles those about its own groups and logs, and forwards the others to the active
+//! controller (KIP-590, `ForwardingManager`).
 
 use super::Broker;
 use crate::base::{ErrorCode, Offset, PartitionId};
@@ -9,7 +9,7 @@ use crate::server::share::ShareGroup;
 use crate::wire::{CreatableTopic, Envelope, ForwardedRequest, RequestBody, ResponseBody, check_new_topic};
 use std::sync::Arc;
 
-/// The most topics that a broker creates by itself at a time. A client asks again for the others.
+/// The maximum number of automatic topic creations that a broker has pending at a time. Clients retry for the others.
 const MAX_CREATIONS: usize = 100;
 
 impl Broker {
@@ -39,7 +39,7 @@ impl Broker {
 
     /// Sends a request to the active controller, whose response goes to `client`.
     pub(super) fn forward(&mut self, client: Option<ReplyTo>, mut envelope: Box<Envelope>, ctx: &mut Ctx) {
-        // Kafka's controller has these defaults in its own file.
+        // In Kafka, the controller takes these defaults from its own config file.
         if let ForwardedRequest::CreateTopic(topic) = &mut envelope.request
             && topic.replicas.is_empty()
         {
@@ -63,7 +63,8 @@ impl Broker {
         self.answer(to, ResponseBody::ListGroups(groups), ctx);
     }
 
-    /// Answers DeleteRecords with the new log start offset. Without an offset, all committed records go.
+    /// Handles DeleteRecords and responds with the new log start offset. Without an offset, deletes up to the high
+    /// watermark.
     pub(super) fn delete_records_for(
         &mut self,
         to: ReplyTo,
@@ -78,7 +79,7 @@ impl Broker {
         self.answer(to, ResponseBody::DeleteRecords(start), ctx);
     }
 
-    /// Whether the partition belongs to one of Kafka's own topics, which no client may write.
+    /// Whether the partition belongs to an internal topic, which no client may write to.
     pub(super) fn is_internal(&self, partition: PartitionId) -> bool {
         let topic = self.image.topics.get(&partition.topic);
         topic.is_some_and(|topic| is_internal_topic(&topic.name))

@@ -8,10 +8,10 @@ use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{AlterPartitionRequest, AlterPartitionResponse, RequestBody};
 
-/// Pause after a request that failed as a whole.
+/// The backoff before ISR proposals are sent again after an error.
 const RETRY_AFTER_US: Micros = 50_000;
 
-/// Unanswered proposals. Bounded by the partitions that this broker leads.
+/// The ISR proposals that await a response from the controller, at most one per partition.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Proposals {
     waiting: ShortMap<PartitionId, Proposed>,
@@ -48,7 +48,7 @@ impl Broker {
                 continue;
             };
             if let Some(proposal) = replica.shrink_isr(&around) {
-                // The cause is the follower's last fetch, because no other followed it.
+                // Use the lagging follower's last fetch as the cause, because the ISR shrinks for lack of a later one.
                 ctx.set_cause(replica.last_heard_of_lagging(&proposal).unwrap_or(cause));
                 self.propose_isr(partition, proposal, ctx);
                 ctx.set_cause(cause);
@@ -61,7 +61,8 @@ impl Broker {
         self.isr_check.arm(at, BrokerTimer::IsrCheck, ctx);
     }
 
-    /// Sends the proposal. Withdraws it while an earlier one for the same partition is unanswered.
+    /// Proposes an ISR change to the controller. Withdraws it instead if an earlier one for the partition still awaits
+    /// a response.
     pub(super) fn propose_isr(&mut self, partition: PartitionId, proposal: IsrProposal, ctx: &mut Ctx) {
         debug_assert!(proposal.from != proposal.to(), "a proposal changes the ISR");
         if self.proposals.waiting.contains_key(&partition) {
@@ -141,7 +142,8 @@ impl Broker {
         }
     }
 
-    /// The high watermark may move, because the set of replicas that count has changed.
+    /// Records an ISR change that the controller has committed, and advances the high watermark if the new ISR allows
+    /// it.
     fn on_isr_committed(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let isr: BrokerSet = self

@@ -61,9 +61,9 @@ config! {
         /// sooner, but repeats fetches of a slow one.
         #[setting(340, replica.socket.timeout.ms, Cluster, millis(1, HOUR_MS))]
         pub replica_socket_timeout_us: Micros = 30_000_000,
-        /// `replica.high.watermark.checkpoint.interval.ms`.
+        /// How often the broker writes its high watermarks to disk (`replica.high.watermark.checkpoint.interval.ms`).
         pub high_watermark_checkpoint_interval_us: Micros = 5_000_000,
-        /// `producer.id.expiration.ms`.
+        /// How long the broker keeps the state of an idle producer id (`producer.id.expiration.ms`).
         pub producer_id_expiration_us: Micros = 86_400_000_000,
         /// How often a broker sends a heartbeat to the controller. broker.session.timeout.ms counts from the last one,
         /// so with a longer interval one lost heartbeat matters more.
@@ -155,7 +155,7 @@ config! {
         /// How long the cleaner sleeps when no log is dirty enough.
         #[setting(1490, log.cleaner.backoff.ms, Log, millis(100, HOUR_MS))]
         pub log_cleaner_backoff_us: Micros = 15_000_000,
-        /// The version of its binary. The world sets it.
+        /// The Kafka version that the broker runs. The world sets it.
         pub version: KafkaVersion = KafkaVersion::V4_4,
         /// Whether the brokers have a remote store, such as S3. Only then can a topic have remote.storage.enable.
         #[setting(
@@ -186,7 +186,7 @@ config! {
 }
 
 impl BrokerConfig {
-    /// The authorizer with these settings, and with the ACLs of an image.
+    /// Returns an authorizer that uses these settings and the ACLs of `image`.
     pub(crate) fn authorizer<'a>(&'a self, image: &'a MetadataImage) -> Authorizer<'a> {
         Authorizer {
             acls: &image.acls,

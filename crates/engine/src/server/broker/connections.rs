@@ -7,7 +7,7 @@ use crate::trace::Fact;
 use crate::wire::{Channel, Request};
 use std::collections::VecDeque;
 
-/// A request that waits until the one before it is answered.
+/// A request that is queued until the previous one on its connection has its response.
 #[derive(Debug, Clone)]
 pub(super) struct Held {
     pub(super) request: Box<Request>,
@@ -30,8 +30,8 @@ pub(super) struct Connections {
 struct State {
     connection: u32,
     muted: bool,
-    /// Bounded by the client's in-flight limit: a client that gives up its requests closes the connection. For a
-    /// real client, the gateway has such a limit.
+    /// The queued requests. Bounded by the client's in-flight limit, because a client that abandons its requests closes
+    /// the connection. For a real client, the gateway sets the limit.
     waiting: VecDeque<Held>,
     session: Option<Box<Session>>,
 }
@@ -49,7 +49,8 @@ impl State {
 }
 
 impl Connections {
-    /// Returns the request with its return address if it may be handled now, and holds it otherwise.
+    /// Returns the request with its return address if it may be handled now, and mutes the connection. Queues it if the
+    /// connection is already muted.
     pub(super) fn receive(
         &mut self,
         from: NodeId,
@@ -70,7 +71,7 @@ impl Connections {
         None
     }
 
-    /// The place for the session of a connection; `None` if the connection is closed.
+    /// Returns the slot for a connection's authenticated session; `None` if the connection is closed.
     pub(super) fn session(&mut self, of: ReplyTo) -> Option<&mut Option<Box<Session>>> {
         let state = self.channels.get_mut(&(of.node, of.channel))?;
         (state.connection == of.connection).then_some(&mut state.session)
@@ -108,7 +109,7 @@ impl Connections {
         is_open
     }
 
-    /// Unmutes connections whose throttle time is over. Returns the end of the next one.
+    /// Unmutes connections whose throttle time is over. Returns when the next throttle ends, if any is left.
     pub(super) fn end_throttles(&mut self, now: Micros) -> Option<Micros> {
         let over: Vec<(Micros, ReplyTo)> = self.throttled.extract_if(.., |(until, _)| *until <= now).collect();
         for (_, to) in over {
@@ -117,7 +118,7 @@ impl Connections {
         self.throttled.iter().map(|(until, _)| *until).min()
     }
 
-    /// Drops unread requests. The client's next request opens a new connection.
+    /// Closes a connection and drops its queued requests. The client's next request opens a new connection.
     pub(super) fn close(&mut self, with: NodeId, channel: Channel) {
         let state = self.channels.or_default((with, channel));
         self.held -= state.waiting.len();
@@ -133,7 +134,7 @@ impl Connections {
         }
     }
 
-    /// The next held request that may be handled now.
+    /// Takes the next queued request of an unmuted connection, and mutes the connection again.
     pub(super) fn next_released(&mut self) -> Option<(ReplyTo, Held)> {
         while let Some(key) = self.released.pop_front() {
             let Some(state) = self.channels.get_mut(&key) else {
@@ -151,7 +152,8 @@ impl Connections {
         None
     }
 
-    /// A connection that should be muted because of a quota, but is not. For the invariants.
+    /// Finds a connection that should be muted because of a quota but is not. Returns its client and the end of the
+    /// throttle time, to check the invariants.
     pub(super) fn throttled_but_read(&self, now: Micros) -> Option<(NodeId, Micros)> {
         let read = |to: &ReplyTo| {
             let state = self.channels.get(&(to.node, to.channel));
@@ -170,7 +172,7 @@ impl Connections {
         }
     }
 
-    /// Number of held requests.
+    /// The number of queued requests, over all connections.
     pub(super) fn held(&self) -> usize {
         self.held
     }

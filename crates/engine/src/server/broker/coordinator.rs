@@ -10,7 +10,7 @@ use crate::server::coordinator::{
 };
 use crate::wire::{Acks, FindCoordinatorResponse, RequestBody, ResponseBody};
 
-/// `offsets.commit.timeout.ms`.
+/// How long the coordinator waits for a write to be committed (`offsets.commit.timeout.ms`).
 const OFFSETS_COMMIT_TIMEOUT_US: u64 = 5_000_000;
 
 impl Broker {
@@ -42,8 +42,8 @@ impl Broker {
         self.answer(to, ResponseBody::FindTransactionCoordinator(found), ctx);
     }
 
-    /// The leader of an id's partition of an internal topic. The first request creates the topic
-    /// (`AutoTopicCreationManager`).
+    /// Finds the coordinator of a group or transactional id: the leader of its partition of the internal `topic`. The
+    /// first request creates the topic (`AutoTopicCreationManager`).
     fn find_leader(
         &mut self,
         id: &str,

@@ -22,26 +22,26 @@ use std::collections::VecDeque;
 pub(super) struct Disk {
     /// Capacity of a healthy disk.
     capacity: Capacity,
-    /// Bytes per second of a disk that has become slow; 0 if it is full.
+    /// The limit of a disk that has become slow, in bytes per second; 0 if the disk is full.
     slow_bytes_per_s: Option<u64>,
     queue: VecDeque<Write>,
-    /// When the bytes of the first write are done.
+    /// When the write at the head of the queue finishes under the byte rate limit.
     bytes_until: Micros,
-    /// When the records of the first write are done.
+    /// When the write at the head of the queue finishes under the record rate limit.
     records_until: Micros,
-    /// How long the flushes of the first write take after that.
+    /// The additional time that the write at the head of the queue needs for flushes.
     flush_us: Micros,
     alarm: Alarm,
-    /// The directories of deleted replicas: until when each stays, and its size.
+    /// The directories of deleted replicas, each as the time of its removal and its size in bytes.
     deleted_logs: Vec<(Micros, u64)>,
 }
 
 /// How much a broker can append per second; `None` means no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Capacity {
-    /// `broker.records.per.second`.
+    /// The limit in records per second (`broker.records.per.second`).
     pub records_per_s: Option<u64>,
-    /// `broker.bytes.per.second`, or less on a slow disk.
+    /// The limit in bytes per second: `broker.bytes.per.second`, or that of a slow disk.
     pub bytes_per_s: Option<u64>,
 }
 
@@ -76,7 +76,7 @@ impl Capacity {
     }
 }
 
-/// Time for that amount at a rate.
+/// Returns the time needed for `amount` bytes or records at the rate `per_s`; `None` means no limit.
 fn time_for(amount: u64, per_s: Option<u64>) -> Micros {
     let rate = u128::from(per_s.unwrap_or(u64::MAX).max(1));
     Micros::try_from(u128::from(amount) * 1_000_000 / rate).unwrap_or(Micros::MAX / 2)
@@ -86,23 +86,23 @@ fn time_for(amount: u64, per_s: Option<u64>) -> Micros {
 struct Write {
     bytes: u64,
     records: u64,
-    /// The time for its flushes, judged by the logs as they are when it arrives.
+    /// The time that the write needs for flushes, estimated from the state of the logs when it was queued.
     flush_us: Micros,
     work: Work,
     cause: EventId,
 }
 
-/// The work that follows a finished write.
+/// An append that the broker performs once its simulated disk write has finished.
 #[derive(Debug, Clone)]
 pub(super) enum Work {
-    /// Append a producer's batches. Those of a transaction have guards.
+    /// Append a producer's batches. Transactional batches come with verification guards.
     Produce(ReplyTo, ProduceRequest, Guards),
     /// Append the batches fetched from this leader.
     Fetched(BrokerId, FetchResponse),
 }
 
 impl Work {
-    /// Calls `each` with every partition that gets records, and their number.
+    /// Calls `each` for every partition that is appended to, with the number of offsets that the append takes.
     pub(super) fn each_append(&self, mut each: impl FnMut(PartitionId, u64)) {
         match self {
             Work::Produce(_, request, _) => {
@@ -145,7 +145,7 @@ impl Disk {
         }
     }
 
-    /// The disk after a restart: its speed and its files stay.
+    /// Returns the disk as it is after a restart: with the same speed and files, and an empty queue.
     pub(super) fn restarted(&self) -> Self {
         Self {
             capacity: self.capacity,
@@ -155,15 +155,15 @@ impl Disk {
         }
     }
 
-    /// Deletes the directory of a replica. It keeps its space for the broker's default of `file.delete.delay.ms`
-    /// (`LogManager.asyncDelete`).
+    /// Schedules the deletion of a replica's directory, which still takes up `bytes` for the default
+    /// `file.delete.delay.ms` (`LogManager.asyncDelete`).
     pub(super) fn delete_log(&mut self, bytes: u64, now: Micros) {
         self.deleted_logs.retain(|(until_us, _)| *until_us > now);
         self.deleted_logs
             .push((now + LogConfig::default().file_delete_delay_us, bytes));
     }
 
-    /// The size of the deleted replicas that are still there.
+    /// Returns the bytes that deleted replicas still take up.
     pub(super) fn deleted_logs_bytes(&self, now: Micros) -> u64 {
         let there = self.deleted_logs.iter().filter(|(until_us, _)| *until_us > now);
         there.map(|(_, bytes)| bytes).sum()
@@ -182,7 +182,7 @@ impl Disk {
         }
     }
 
-    /// Whether writes have to wait.
+    /// Whether the disk has a throughput limit, so that writes have to queue.
     pub(super) fn is_slow(&self) -> bool {
         self.slow_bytes_per_s.is_some() || self.capacity.is_limited()
     }
@@ -204,7 +204,8 @@ impl Disk {
         behind.fold(if self.queue.is_empty() { 0 } else { first }, Micros::saturating_add)
     }
 
-    /// When the first write is done: its bytes and its records take time in parallel, and then it is flushed.
+    /// Returns when the write at the head of the queue finishes: the later of its byte time and its record time, plus
+    /// its flushes.
     fn busy_until(&self) -> Micros {
         self.bytes_until.max(self.records_until).saturating_add(self.flush_us)
     }
@@ -221,7 +222,8 @@ impl Disk {
         }
     }
 
-    /// Changes the speed, also for the rest of the current write. The time for its records stays.
+    /// Changes the byte rate limit, also for the rest of the current write. The time that its records need is
+    /// unchanged.
     fn set_rate(&mut self, bytes_per_s: Option<u64>, ctx: &mut Ctx) {
         let left = u128::from(self.bytes_until.saturating_sub(ctx.now()));
         let left_bytes = left * u128::from(self.capacity().bytes_per_s.unwrap_or(0)) / 1_000_000;
@@ -245,7 +247,7 @@ impl Broker {
         self.disk.slow_bytes_per_s = bytes_per_s;
     }
 
-    /// Changes the disk speed of a running broker, in bytes per second; `None` means no limit of its own.
+    /// Changes the disk speed of a running broker, in bytes per second; `None` restores the configured capacity.
     pub(super) fn set_disk(&mut self, bytes_per_s: Option<u64>, ctx: &mut Ctx) {
         self.disk.set_rate(bytes_per_s, ctx);
         if !self.disk.is_slow() {
@@ -256,7 +258,8 @@ impl Broker {
         }
     }
 
-    /// Queues the work, or does it at once if the broker has no limit and no log of it has `flush.messages`.
+    /// Queues an append for the disk, or performs it at once if there is no throughput limit and none of its logs has
+    /// `flush.messages`. Halts the broker if the disk is full.
     pub(super) fn write(&mut self, work: Work, ctx: &mut Ctx) {
         let size = self.config.disk_bytes;
         if size > 0 && work.size().0 > size.saturating_sub(self.stored_bytes(ctx.now())) {
@@ -284,8 +287,8 @@ impl Broker {
         }
     }
 
-    /// The cost of compressing batches again, counted in records. A real broker needs about 1.4 times the processor
-    /// time where its topic compresses what came plain.
+    /// Returns the cost of compressing batches on the broker, as a number of extra records. A real broker needs about
+    /// 1.4 times the CPU time when the topic compresses uncompressed batches.
     fn recompression(&self, work: &Work) -> u64 {
         let Work::Produce(_, request, _) = work else { return 0 };
         let is_compressed = |partition| {
@@ -300,8 +303,8 @@ impl Broker {
         again.map(|(_, batch)| u64::from(batch.len())).sum::<u64>() * 2 / 5
     }
 
-    /// The only log directory cannot be written, so the process halts without a controlled shutdown
-    /// (`ReplicaManager.handleLogDirFailure`). It cannot start again until there is space.
+    /// Halts the process without a controlled shutdown, because its only log directory cannot be written
+    /// (`ReplicaManager.handleLogDirFailure`). The broker cannot start again until there is space.
     pub(super) fn fail_log_dir(&mut self, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::LogDirFailed);
         ctx.fatal_error(FatalError::DiskFull);

@@ -1,8 +1,8 @@
-//! A follower that stops copying one partition, as one that cannot keep up with it. It stays behind under each new
-//! leader, until it restarts, leads, or gets the order to catch up.
+//! A fault in which a follower stops replicating one partition, as if it could not keep up. The follower stays behind
+//! under each new leader, until it restarts, becomes leader, or is told to catch up.
 //!
-//! The action is there to reach a known state of a cluster. So the leader acts as if `replica.lag.time.max.ms` had
-//! passed already.
+//! The fault exists to bring a cluster into a known state, so the leader acts as if `replica.lag.time.max.ms` had
+//! already passed.
 
 use super::Broker;
 use super::isr::Follower;
@@ -10,7 +10,8 @@ use crate::base::{BrokerId, PartitionId};
 use crate::node::Ctx;
 
 impl Broker {
-    /// Does this broker's part, as the follower or as the leader.
+    /// Makes `follower` fall behind in a partition. If this broker is the follower, it stops fetching; if it is the
+    /// leader, it proposes to shrink the ISR.
     pub(super) fn fall_behind(&mut self, partition: PartitionId, follower: BrokerId, ctx: &mut Ctx) {
         if follower == self.id {
             self.behind.insert(partition);
@@ -28,12 +29,12 @@ impl Broker {
         }
     }
 
-    /// Whether it has stopped copying a partition in this way.
+    /// Whether a command has stopped the broker from replicating any partition.
     pub(crate) fn is_behind(&self) -> bool {
         !self.behind.is_empty()
     }
 
-    /// Copies all partitions again in which this broker has fallen behind.
+    /// Resumes replicating all partitions in which this broker was told to fall behind.
     pub(super) fn catch_up(&mut self, ctx: &mut Ctx) {
         for partition in std::mem::take(&mut self.behind) {
             self.start_following(partition, ctx);

@@ -8,11 +8,11 @@ use crate::base::{BrokerId, ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::wire::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
 
-/// The result of a read.
+/// The result of reading the logs for a fetch request.
 struct Read {
     response: FetchResponse,
     bytes: u64,
-    /// An error, a diverging log or a preferred read replica: answer now instead of waiting.
+    /// Whether the response must be sent at once, because it has an error, a divergence or a preferred read replica.
     has_news: bool,
     /// Whether a consumer asks for records that are only in the remote store.
     needs_store: bool,
@@ -27,8 +27,8 @@ impl Read {
 }
 
 impl Broker {
-    /// Reads, records the follower's progress, and parks the request if fewer than `min_bytes` are available
-    /// (`ReplicaManager.fetchMessages`).
+    /// Handles a fetch: reads the logs, records a follower's progress, and parks the request in the purgatory if fewer
+    /// than `min_bytes` are available (`ReplicaManager.fetchMessages`).
     #[inline(never)]
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
@@ -58,8 +58,8 @@ impl Broker {
         }
     }
 
-    /// Reads the partitions, with the high watermark from before this fetch counts. A partition whose records are only
-    /// in the store stays empty, unless it is in `remote`.
+    /// Reads the requested partitions, without yet counting this fetch towards the high watermark. A partition whose
+    /// records are only in the remote store stays empty, unless `remote` has a result for it.
     fn read(&self, to: ReplyTo, request: &FetchRequest, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
         let follower = request.replica.map(|replica| replica.broker);
         let mut left = u64::from(request.max_bytes);
@@ -120,7 +120,7 @@ impl Broker {
                     }
                 }
                 Err(error) => {
-                    // A follower of Kafka asks for these with ListOffsets.
+                    // In Kafka, a follower gets these offsets with a separate ListOffsets request.
                     if let Some(replica) = self.replicas.get(wanted.partition) {
                         (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
                         if !replica.is_leader() {
@@ -139,7 +139,7 @@ impl Broker {
         read
     }
 
-    /// Whether a response can leave a partition out, because the reader knows all that it would say.
+    /// Whether a fetch response can omit a partition, because it would report nothing new to the reader.
     #[inline]
     fn has_no_news(
         &self,
@@ -149,7 +149,7 @@ impl Broker {
         bug: Option<Bug>,
     ) -> bool {
         let follower = request.replica.map(|replica| replica.broker);
-        // A leader may name another replica to such a consumer.
+        // The leader may redirect a consumer that has a rack to another replica.
         let may_be_redirected = request.rack.is_some() && self.config.is_rack_aware;
         replica.is_unchanged_for(wanted, follower)
             && !may_be_redirected
@@ -233,7 +233,7 @@ impl Broker {
         }
     }
 
-    /// Reads again, and answers with what there is.
+    /// Reads the logs again for a delayed fetch, and responds with whatever is available.
     #[inline]
     pub(super) fn answer_parked(&mut self, parked: &ParkedFetch, remote: &[RemoteResult], ctx: &mut Ctx) {
         let mut read = self.read(parked.to, &parked.request, remote, ctx.bug);
@@ -277,7 +277,7 @@ impl Broker {
 }
 
 impl Replica {
-    /// Whether a reader at the end of the log knows all offsets that a response would tell it.
+    /// Whether a reader at the end of the log already knows all the offsets that a fetch response would report.
     #[inline]
     fn is_unchanged_for(&self, wanted: &FetchPartition, follower: Option<BrokerId>) -> bool {
         wanted.is_idle

@@ -11,7 +11,7 @@ use crate::base::{EventId, Micros};
 use crate::node::{Ctx, ReplyTo};
 use crate::wire::{FetchRequest, FetchingReplica};
 
-/// The state of one follower's session.
+/// The leader's state for one follower's incremental fetch session.
 #[derive(Debug, Clone)]
 pub(super) struct FetchSession {
     follower: FetchingReplica,
@@ -19,11 +19,11 @@ pub(super) struct FetchSession {
     request: ReplyTo,
     /// The arrival of the last fetch. It counts for the idle partitions, too.
     pub(super) last_fetch: LastFetch,
-    /// The indexes of the active partitions in the request's list, ascending.
+    /// The indexes of the active partitions in the request's list, ascending. Only these may have new data.
     active: Vec<usize>,
 }
 
-/// The arrival of a follower's fetch.
+/// The time and the event of a follower's latest fetch.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct LastFetch {
     pub(super) at_us: Micros,
@@ -50,8 +50,8 @@ impl FetchSession {
         }
     }
 
-    /// Takes the next fetch of the session. Returns `false`, and changes nothing, if the request is a full fetch or
-    /// does not follow the last one.
+    /// Continues the session with an incremental fetch. Returns `false`, and changes nothing, if the request is a full
+    /// fetch or does not follow the last one.
     pub(super) fn resume(&mut self, to: ReplyTo, request: &FetchRequest, ctx: &Ctx) -> bool {
         let next = ReplyTo {
             correlation: self.request.correlation.wrapping_add(1),

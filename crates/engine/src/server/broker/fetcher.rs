@@ -24,20 +24,20 @@ pub(super) struct Fetcher {
     /// and only the last response has changed any of them.
     is_incremental: bool,
     correlation: u32,
-    /// Rings when the next delayed partition is due.
+    /// Fires when the backoff or throttle of the next delayed partition ends.
     delayed: Alarm,
-    /// Rings when the request in flight times out.
+    /// Fires when the request in flight times out.
     timeout: Alarm,
 }
 
 #[derive(Debug, Clone, Copy)]
 struct Following {
-    /// Not before this, after an error.
+    /// The end of the backoff after an error. The partition is not fetched before then.
     delayed_until: Micros,
-    /// The leader is in a later epoch (`AbstractFetcherThread.onPartitionFenced`), or its records cannot be appended.
-    /// No fetch until metadata brings a new epoch.
+    /// Whether fetching is suspended until metadata brings a new leader epoch, because the leader has a later epoch
+    /// (`AbstractFetcherThread.onPartitionFenced`) or its records cannot be appended.
     has_failed: bool,
-    /// Whether the leader has answered in this epoch.
+    /// Whether the leader has responded in this leader epoch.
     answered: bool,
     /// The event that made this broker follow the leader.
     because: EventId,
@@ -46,12 +46,12 @@ struct Following {
 #[derive(Debug, Clone, Copy)]
 struct InFlight {
     deadline_us: Micros,
-    /// The response has arrived and is being written to disk.
+    /// Whether the response has arrived and is being written to disk.
     answered: bool,
 }
 
 impl Following {
-    /// Returns what a fetch asks of this partition now.
+    /// Builds this partition's entry for the next fetch request.
     fn request(&self, partition: PartitionId, replica: &Replica, max_bytes: u32, ctx: &Ctx) -> FetchPartition {
         FetchPartition {
             partition,
@@ -64,8 +64,8 @@ impl Following {
         }
     }
 
-    /// The epoch of the log's last record, from which the leader detects a divergence (KIP-595). The built-in bugs
-    /// restore older versions of Kafka, which sent none, or only one in the first fetch.
+    /// Returns the epoch of the log's last record, from which the leader detects a divergence (KIP-595). Injected bugs
+    /// emulate older Kafka versions, which sent none, or one only in the first fetch.
     fn last_fetched_epoch(&self, replica: &Replica, ctx: &Ctx) -> Option<LeaderEpoch> {
         let is_silent = ctx.has_bug(Bug::NoTruncation)
             || ctx.has_bug(Bug::TruncateToHighWatermark)
@@ -108,8 +108,9 @@ impl Broker {
         }
     }
 
-    /// Starts to follow in a new epoch. The log stays as it is, because the leader reports a divergence. Only a log
-    /// without epochs is first truncated to its high watermark (KIP-101, `ReplicaManager.initialFetchOffset`).
+    /// Starts following a partition in a new leader epoch. Does not truncate, because the leader reports any
+    /// divergence. Only a log without epochs is first truncated to its high watermark (KIP-101,
+    /// `ReplicaManager.initialFetchOffset`).
     pub(super) fn start_following(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let Some(replica) = self
             .replicas
@@ -169,7 +170,7 @@ impl Broker {
         if let Some(at) = next_due.filter(|_| partitions.is_empty()) {
             fetcher.delayed.arm(at, BrokerTimer::Fetcher(leader.0), ctx);
         }
-        // With a delay or a throttle, time alone changes the list.
+        // With a backoff or a throttle, the list changes as time passes, so the next fetch must be a full one.
         fetcher.is_incremental = next_due.is_none() && !is_throttled && !partitions.is_empty();
         fetcher.asked = partitions.into();
     }
@@ -224,7 +225,7 @@ impl Broker {
         }
     }
 
-    /// Handles the end of `replica.socket.timeout.ms`.
+    /// Treats the connection to a leader as lost if the fetch in flight has exceeded `replica.socket.timeout.ms`.
     pub(super) fn on_fetcher_timeout(&mut self, leader: BrokerId, ctx: &mut Ctx) {
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
@@ -266,7 +267,8 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Passes a leader's response to the disk.
+    /// Handles a leader's fetch response by queueing its batches for the disk. Ignores the response to a fetch that has
+    /// timed out.
     #[inline(never)]
     pub(super) fn on_fetched(&mut self, from: NodeId, correlation: u32, response: FetchResponse, ctx: &mut Ctx) {
         let NodeId::Broker(leader) = from else { return };
@@ -363,6 +365,7 @@ impl Broker {
                     }
                 }
             }
+            // The leader has a later epoch, so a retry is useless until new metadata arrives.
             ErrorCode::FencedLeaderEpoch => fetcher.fail(fetched.partition),
             // After an unclean election the follower can be ahead, with no epoch to compare
             // (`AbstractFetcherThread.fetchOffsetAndTruncate`).
@@ -381,8 +384,8 @@ impl Broker {
         }
     }
 
-    /// Truncates the log to the last offset that both logs may share, and fetches again from there. The high watermark
-    /// waits for the next response.
+    /// Truncates a diverged log to the last offset that it may share with the leader's, so that the next fetch starts
+    /// there. The leader's high watermark is only adopted with the next response.
     fn on_diverging(&mut self, partition: PartitionId, leader: EpochEnd, answered_before: bool, ctx: &mut Ctx) {
         let Some(replica) = self.replicas.get(partition) else {
             return;
@@ -404,8 +407,8 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Drops a log whose next record the leader has deleted, and continues at the leader's log start offset
-    /// (`AbstractFetcherThread.fetchOffsetAndTruncate`).
+    /// Discards the local log and restarts it at the leader's log start offset, because the leader has deleted the
+    /// records that would come next (`AbstractFetcherThread.fetchOffsetAndTruncate`).
     fn restart_log(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
         if let Some(replica) = self.replicas.get_mut(partition) {
             let from = replica.log.end();
@@ -472,7 +475,7 @@ impl Broker {
             ctx.record_as_cause(Fact::HighWatermarkMoved { partition, to });
         }
         replica.log.delete_records_before(log_start.min(replica.high_watermark));
-        // Consumers may wait here (`ReplicaFetcherThread.completeDelayedFetchRequests`).
+        // Consumers that fetch from this follower may be waiting (`ReplicaFetcherThread.completeDelayedFetchRequests`).
         if moved.is_some() && self.config.is_rack_aware {
             self.complete_fetches(partition, ctx);
         }

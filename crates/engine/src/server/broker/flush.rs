@@ -11,14 +11,13 @@ use crate::node::{BrokerTimer, Ctx};
 
 const CENTISECOND_US: Micros = 10_000;
 
-/// The records of a replica that a power cut has taken.
+/// The unflushed records that a replica lost in a power cut.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct LostTail {
-    /// The replica's partition.
     pub partition: PartitionId,
-    /// The end of its log afterwards.
+    /// The log end offset after the loss.
     pub to: Offset,
-    /// Number of records.
+    /// The number of lost records.
     pub records: u64,
 }
 
@@ -29,19 +28,20 @@ impl BrokerConfig {
         log.flush_messages.0.or(self.log_flush_messages.0)
     }
 
-    /// When Linux writes back a file that is changed at `now`: at the first round of its flusher at which the change
-    /// has expired.
+    /// Returns when Linux writes back a file that is changed at `now`: in the first writeback cycle after the dirty
+    /// pages expire.
     fn write_back_us(&self, broker: BrokerId, now: Micros) -> Micros {
         let round_us = Micros::from(self.dirty_writeback_cs.max(1)) * CENTISECOND_US;
         let expired = now + Micros::from(self.dirty_expire_cs) * CENTISECOND_US;
-        // The rounds of different machines are not in step.
+        // The writeback cycles of different machines are out of phase.
         let ahead = round_us * (Micros::from(broker.0) * 5 % 13) / 13;
         (expired + ahead + 1).next_multiple_of(round_us) - ahead
     }
 }
 
 impl Replica {
-    /// Lets `append` write to the log of that broker, and flushes it if `flush.messages` says so (`UnifiedLog.append`).
+    /// Runs `append` on the replica's log, then flushes the log if it has reached `flush.messages`
+    /// (`UnifiedLog.append`).
     #[inline]
     pub(super) fn write<T>(
         &mut self,
@@ -59,7 +59,8 @@ impl Replica {
 }
 
 impl Broker {
-    /// The number of flushes that the work causes now. `None` if it appends to no log with `flush.messages`.
+    /// Returns the number of flushes that `work` would trigger now. `None` if it appends to no log with
+    /// `flush.messages`.
     pub(super) fn flushes(&self, work: &Work) -> Option<u64> {
         let mut flushes = None;
         work.each_append(|partition, records| {

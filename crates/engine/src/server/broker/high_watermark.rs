@@ -22,10 +22,10 @@ impl Replica {
         self.isr().is_some_and(|isr| isr.len() < enough)
     }
 
-    /// Moves the leader's high watermark to the smallest log end among the maximal ISR and the replicas about to join
-    /// it. Returns the new high watermark if it has moved.
+    /// Advances the leader's high watermark to the smallest log end offset among the maximal ISR and the replicas about
+    /// to join it. Returns the new high watermark if it has moved.
     ///
-    /// It stays while the ISR is below the effective minimum, for every `acks` (KIP-966,
+    /// The high watermark does not move while the ISR is below the effective minimum, whatever `acks` is (KIP-966,
     /// `Partition.maybeIncrementLeaderHW`). On a leader it never goes back.
     pub fn advance(&mut self, around: &ReplicaContext) -> Option<Offset> {
         let is_frozen = self.is_under_min_isr(around.min_insync_replicas);
@@ -41,8 +41,9 @@ impl Replica {
         })
     }
 
-    /// The smallest log end among the replicas that count. A caught-up, eligible replica counts even before it is in
-    /// the ISR. Otherwise the high watermark would move past its log end while the proposal is open.
+    /// Returns the smallest log end offset in the maximal ISR, or `None` if this replica is not the leader. A
+    /// caught-up, eligible replica counts even before it joins, so that the high watermark cannot pass it while the ISR
+    /// change is pending.
     fn reached(&self, around: &ReplicaContext) -> Option<Offset> {
         let leading = self.leading()?;
         let end = self.log.end();

@@ -1,4 +1,5 @@
-//! What a leader knows of its followers: their progress, the ISR, and open proposals to the controller (KIP-497).
+//! A leader's view of its followers: their progress, the ISR, and pending ISR changes proposed to the controller
+//! (KIP-497).
 
 use super::fetch_session::LastFetch;
 use super::replica::{Replica, ReplicaContext, ReplicaRole};
@@ -17,7 +18,7 @@ pub(super) struct Leading {
     isr: Arc<[BrokerId]>,
     /// `isr`, as a set.
     committed: BrokerSet,
-    /// The unanswered proposal. At most one at a time.
+    /// The ISR change that awaits the controller's response. At most one is pending at a time.
     pending: Option<IsrProposal>,
     /// End of the log when this leader epoch began.
     pub(super) epoch_start: Offset,
@@ -29,7 +30,7 @@ pub(super) struct Follower {
     pub(super) broker: BrokerId,
     /// The offset of the follower's last fetch. The follower has everything before it. `None` before its first fetch.
     pub(super) log_end: Option<Offset>,
-    /// The follower's log start offset at its last fetch. Only kept for `replica.selector.class`.
+    /// The follower's log start offset at its last fetch. Only tracked if `replica.selector.class` is set.
     pub(super) log_start: Offset,
     /// When the follower last had the whole log; `None` for never.
     last_caught_up_us: Option<Micros>,
@@ -40,15 +41,15 @@ pub(super) struct Follower {
     epoch: Option<BrokerEpoch>,
     /// The event of the follower's last fetch.
     pub(super) heard: EventId,
-    /// Set while the partition is idle in the follower's fetch session: its index there. The follower then has the
-    /// whole log, and the times of its fetches are recorded only when the partition becomes active again.
+    /// The partition's index in the follower's fetch session, set only while the partition is idle there. The follower
+    /// then has the whole log, and its fetch times are recorded only when the partition becomes active again.
     pub(super) idle_index: Option<usize>,
 }
 
-/// A leader's proposal for another ISR.
+/// An ISR change that a leader proposes to the controller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct IsrProposal {
-    /// The committed ISR.
+    /// The committed ISR at the time of the proposal.
     pub from: BrokerSet,
     /// The proposed ISR in Kafka's order, each member with the broker epoch that the leader knows (KIP-903).
     pub new_isr: Vec<(BrokerId, Option<BrokerEpoch>)>,
@@ -58,12 +59,12 @@ pub struct IsrProposal {
     pub partition_epoch: u32,
 }
 
-/// Effect of the controller's answer to a proposal.
+/// The effect of the controller's response to an ISR proposal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProposalOutcome {
     /// The new ISR is committed.
     Committed,
-    /// The proposal was refused, or the answer is out of date.
+    /// The proposal was rejected, or the response is stale.
     Unchanged,
     /// The proposal has to be sent again.
     Retry,
@@ -75,8 +76,8 @@ impl IsrProposal {
         self.new_isr.iter().map(|(broker, _)| *broker).collect()
     }
 
-    /// The proposal in its wire form. After an unclean election there is nothing to recover in the simulation, so the
-    /// leader always reports `RECOVERED` (`Partition.makeLeader`).
+    /// Converts the proposal to its entry in an AlterPartition request. The simulation has nothing to recover after an
+    /// unclean election, so the leader always reports `RECOVERED` (`Partition.makeLeader`).
     pub fn request(&self, partition: PartitionId) -> AlterPartition {
         AlterPartition {
             partition,
@@ -103,8 +104,9 @@ impl Follower {
         }
     }
 
-    /// Starts a new leader epoch. In-sync followers get `replica.lag.time.max.ms` to catch up. Others do not count as
-    /// caught up, so they cannot hold the high watermark back (`Replica.resetReplicaState`).
+    /// Resets the follower's state for a new leader epoch. An in-sync follower gets `replica.lag.time.max.ms` to catch
+    /// up. Any other does not count as caught up, so it cannot hold the high watermark back
+    /// (`Replica.resetReplicaState`).
     pub(super) fn reset(&mut self, now: Micros, leader_end: Offset, was_leader: bool, in_sync: bool) {
         let since = in_sync.then_some(now);
         let known = *self;
@@ -120,8 +122,8 @@ impl Follower {
         }
     }
 
-    /// Records a fetch from `offset`. The follower is caught up now if it has the whole log. If it has all that existed
-    /// at its previous fetch, it was caught up at that time (`Replica.updateFetchState`).
+    /// Records a fetch from `offset`. A follower that has reached `leader_end` is caught up now. One that has reached
+    /// the leader's log end as of its previous fetch was caught up at that time (`Replica.updateFetchState`).
     fn fetched(&mut self, offset: Offset, leader_end: Offset, now: Micros, epoch: BrokerEpoch) {
         debug_assert!(
             offset <= leader_end,
@@ -138,7 +140,8 @@ impl Follower {
         self.epoch = Some(epoch);
     }
 
-    /// Records the last fetch of a session that has skipped this partition, in which the follower has the whole log.
+    /// Marks the follower as caught up as of its session's last fetch, which skipped this partition because it was
+    /// idle.
     pub(super) fn fetched_while_idle(&mut self, leader_end: Offset, fetch: LastFetch) {
         debug_assert_eq!(
             self.log_end,
@@ -183,22 +186,22 @@ impl Leading {
         self.committed.contains(broker)
     }
 
-    /// The committed ISR and all proposed members. A proposed member counts at once, a proposed removal only after its
-    /// commit. So every replica that the controller could elect is included.
+    /// Returns the committed ISR plus any proposed additions. An addition counts at once and a removal only once
+    /// committed, so the set includes every replica that the controller could elect.
     pub(super) fn maximal_isr(&self) -> BrokerSet {
         let joining = self.pending.as_ref().map(IsrProposal::to).unwrap_or_default();
         self.committed.iter().chain(joining.iter()).collect()
     }
 
-    /// Whether the replica counts for the high watermark.
+    /// Whether the broker is in the maximal ISR, and so counts for the high watermark.
     pub(super) fn counts(&self, broker: BrokerId) -> bool {
         let joins = |proposal: &IsrProposal| proposal.new_isr.iter().any(|(member, _)| *member == broker);
         self.committed.contains(broker) || self.pending.as_ref().is_some_and(joins)
     }
 
-    /// Sets the committed ISR and drops the proposal. Kafka does that also for metadata that repeats the known state
-    /// (`Partition.makeLeader`, `updateAssignmentAndIsr`), although the controller may already have accepted the
-    /// proposal. Until the next state arrives, the controller may then count a replica that the leader does not.
+    /// Sets the committed ISR and drops any pending proposal. Kafka does this even for metadata that repeats the known
+    /// state (`Partition.makeLeader`, `updateAssignmentAndIsr`), although the controller may already have accepted the
+    /// proposal. Until the next update, the controller's ISR may then include a replica that the leader's does not.
     pub(super) fn commit(&mut self, isr: Arc<[BrokerId]>) {
         self.committed = isr.iter().copied().collect();
         self.isr = isr;
@@ -215,7 +218,7 @@ impl Leading {
 }
 
 impl Replica {
-    /// Returns what this replica knows of a follower; `None` if it does not lead, or has no such follower.
+    /// Returns the leader's state for a follower; `None` if this replica is not the leader, or has no such follower.
     pub(super) fn follower_mut(&mut self, broker: BrokerId) -> Option<&mut Follower> {
         let ReplicaRole::Leader(leading) = &mut self.role else {
             return None;
@@ -252,8 +255,9 @@ impl Replica {
         Ok(follower.log_end != before)
     }
 
-    /// Proposes to add the follower if it has reached the high watermark and the start of this leader epoch
-    /// (`Partition.maybeExpandIsr`). The follower counts for the high watermark from now on.
+    /// Returns a proposal to add the follower to the ISR, if it is eligible and has reached the high watermark and the
+    /// start of this leader epoch (`Partition.maybeExpandIsr`). The follower then counts for the high watermark. `None`
+    /// while another proposal is pending.
     #[inline]
     pub fn expand_isr(&mut self, follower: BrokerId, around: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
@@ -270,8 +274,9 @@ impl Replica {
         Some(self.propose(members, around))
     }
 
-    /// Proposes to drop followers that have not caught up for `replica.lag.time.max.ms` (`Partition.maybeShrinkIsr`).
-    /// The check runs every half of that time, so a removal takes up to one and a half times as long.
+    /// Returns a proposal to remove from the ISR any followers that have not caught up for `replica.lag.time.max.ms`
+    /// (`Partition.maybeShrinkIsr`). `None` while another proposal is pending. The check runs every half of that time,
+    /// so a removal takes up to 1.5 times as long.
     pub fn shrink_isr(&mut self, around: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
         if leading.pending.is_some() || around.has_bug(Bug::IsrNeverShrinks) {
@@ -286,8 +291,8 @@ impl Replica {
         (members.len() < leading.isr.len()).then(|| self.propose(members, around))
     }
 
-    /// An ISR member that has not caught up for `replica.lag.time.max.ms` while no proposal is open. For the
-    /// invariants.
+    /// Finds an ISR member that has not caught up for `replica.lag.time.max.ms` although no ISR change is pending. Used
+    /// to check the invariants.
     pub fn lagging_member(&self, me: BrokerId, now: Micros, lag_time_max_us: Micros) -> Option<BrokerId> {
         let leading = self.leading().filter(|leading| leading.pending.is_none())?;
         let end = self.log.end();
@@ -315,7 +320,7 @@ impl Replica {
             "only a leader proposes an ISR, and only one at a time"
         );
         debug_assert!(members.contains(&around.me), "the leader is in its own ISR");
-        // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
+        // Kafka's leader keeps the members in a hash set, which returns small ids in ascending order.
         sort(&mut members);
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
         let mut proposal = IsrProposal {
@@ -363,7 +368,8 @@ impl Replica {
                 leading.pending = None;
                 ProposalOutcome::Unchanged
             }
-            // The leader's metadata is out of date. The proposed members count until newer metadata arrives.
+            // The leader's metadata is stale. The proposed members stay in the maximal ISR until newer metadata
+            // arrives.
             ErrorCode::FencedLeaderEpoch
             | ErrorCode::InvalidUpdateVersion
             | ErrorCode::InvalidRequest
@@ -383,7 +389,8 @@ impl Replica {
         }
     }
 
-    /// The last fetch of a replica that the proposal removes: the cause of its removal.
+    /// Returns the event of the last fetch by a follower that the proposal removes, to serve as the cause of the
+    /// removal in the trace.
     pub(super) fn last_heard_of_lagging(&self, proposal: &IsrProposal) -> Option<EventId> {
         let stays = proposal.to();
         let leading = self.leading()?;

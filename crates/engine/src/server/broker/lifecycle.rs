@@ -18,7 +18,7 @@ impl Broker {
             replica
                 .log
                 .reload_producers(self.stopped_in_order, ctx.now(), expiration_us);
-            // A power cut may have taken the marker of a transaction, which is then open again.
+            // A power cut may have lost the marker of a transaction, which is then open again.
             replica.log.producers_mut().on_high_watermark(replica.high_watermark);
         }
     }
@@ -95,7 +95,8 @@ impl Broker {
         self.controller.lose_disk();
     }
 
-    /// Makes it a broker that joins a running cluster. It must catch up with the metadata before it takes requests.
+    /// Marks the broker as one that joins a running cluster, so it must catch up with the metadata before it accepts
+    /// requests.
     #[must_use]
     pub(crate) fn joining_later(self) -> Self {
         Self {

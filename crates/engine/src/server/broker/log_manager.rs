@@ -32,12 +32,12 @@ impl Broker {
         tasks.offsets_retention.arm(at, BrokerTimer::OffsetsRetention, ctx);
     }
 
-    /// The time of the next check of retention, and that of the cleaner's next round.
+    /// Returns the times of the next retention check and of the next log cleaner run.
     pub fn next_log_tasks(&self) -> [Option<crate::base::Micros>; 2] {
         [self.log_tasks.retention.due(), self.log_tasks.cleaner.due()]
     }
 
-    /// The settings of a topic's logs. Kafka's own topics are compacted.
+    /// Returns the log config of a topic. Internal topics are compacted.
     pub(super) fn log_config(&self, topic: TopicId) -> Arc<LogConfig> {
         let (configs, node_id) = (&self.image.configs, Some(self.throttle.node_id));
         match self.image.topics.get(&topic) {
@@ -57,7 +57,7 @@ impl Broker {
         }
     }
 
-    /// Gives the logs their settings after a change of a topic's configs or the brokers' (`DynamicLogConfig`).
+    /// Reconfigures all logs after a change of topic or broker configs (`DynamicLogConfig`).
     pub(super) fn reconfigure_logs(&mut self) {
         let replicas = self.replicas.iter().map(|(partition, _)| partition);
         let known = replicas.filter(|partition| self.image.topics.get(&partition.topic).is_some());
@@ -171,8 +171,9 @@ impl Broker {
         }
     }
 
-    /// DeleteRecords: moves the log start offset, at most to the high watermark (KIP-107,
-    /// `Partition.deleteRecordsOnLeader`). The segments go at the next check of retention.
+    /// Advances the log start offset for DeleteRecords, and returns it (KIP-107, `Partition.deleteRecordsOnLeader`).
+    /// The segments are deleted at the next retention check. Fails on a non-leader, for an offset above the high
+    /// watermark, and for a compact-only topic.
     pub(super) fn move_log_start(
         &mut self,
         partition: PartitionId,
@@ -194,7 +195,7 @@ impl Broker {
         Ok(to)
     }
 
-    /// DeleteRecords for a command, which has no connection. A refusal is recorded as an event.
+    /// Performs DeleteRecords for a command, which has no connection to respond on. An error is recorded as an event.
     pub(super) fn delete_records(&mut self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
         if let Err(error) = self.move_log_start(partition, before, ctx) {
             ctx.record(Fact::AdminRefused { error });
@@ -204,7 +205,8 @@ impl Broker {
 }
 
 impl Replica {
-    /// Reports that the records before an offset go as the settings or an administrator say, so that they are not lost.
+    /// Reports the records below `before` as deleted by retention or an administrator, so that they do not count as
+    /// lost.
     pub(super) fn report_deleted(&self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
         for entry in self.log.entries_between(self.log.start(), before) {
             let offsets = entry.end_offset().min(before) - entry.base_offset;

@@ -1,5 +1,5 @@
-//! Markers: the coordinator's broker sends them (`TransactionMarkerChannelManager`), and leaders write them
-//! (`KafkaApis.handleWriteTxnMarkersRequest`).
+//! Transaction markers: the coordinator's broker sends them (`TransactionMarkerChannelManager`), and partition leaders
+//! write them (`KafkaApis.handleWriteTxnMarkersRequest`).
 
 use super::Broker;
 use super::purgatory::Completion;
@@ -11,13 +11,13 @@ use crate::trace::Fact;
 use crate::wire::{Acks, Channel, ProducedPartition, RequestBody, ResponseBody, TransactionalId, WriteMarkersRequest};
 use std::collections::BTreeMap;
 
-/// The pause before a marker is sent again. Kafka makes none, which would fill the trace.
+/// The backoff before a marker is sent again. Kafka retries at once, which would flood the trace.
 const RETRY_US: Micros = 100_000;
 
-/// The markers of one transaction for one leader.
+/// A WriteTxnMarkers request for one transaction to one leader, in flight or waiting for a retry.
 #[derive(Debug, Clone)]
 pub(super) struct SentMarkers {
-    /// `None` during the pause after a failure.
+    /// The correlation id of the request in flight; `None` during the backoff after a failure.
     pub(super) correlation: Option<u32>,
     pub(super) retry_at_us: Micros,
     id: TransactionalId,
@@ -86,8 +86,8 @@ impl Broker {
         }
     }
 
-    /// Handles a leader's results; none if the request was lost. A marker with an old epoch is done, too: a later one
-    /// has ended its transaction.
+    /// Handles a leader's WriteTxnMarkers response; `results` is empty if the request was lost. A marker rejected for a
+    /// stale producer epoch counts as done, because a later marker has ended its transaction.
     pub(super) fn on_markers_written(&mut self, mut sent: SentMarkers, results: &[ProducedPartition], ctx: &mut Ctx) {
         let is_done = |result: &&ProducedPartition| {
             matches!(result.error, ErrorCode::None | ErrorCode::InvalidProducerEpoch)
@@ -104,7 +104,8 @@ impl Broker {
         self.coordinate(marked, ctx);
     }
 
-    /// Appends markers like a write with acks=all. So a partition below its minimum refuses its marker.
+    /// Handles WriteTxnMarkers. Markers are appended with acks=all, so a partition below `min.insync.replicas` rejects
+    /// its marker.
     #[inline(never)]
     pub(super) fn write_markers(&mut self, to: ReplyTo, request: &WriteMarkersRequest, ctx: &mut Ctx) {
         let (mut results, mut waits) = (Vec::new(), Vec::new());
@@ -122,7 +123,7 @@ impl Broker {
         self.complete_delayed(ctx);
     }
 
-    /// Returns the marker's offset.
+    /// Validates a transaction marker, appends it as leader, and returns its offset.
     pub(super) fn append_marker(
         &mut self,
         partition: PartitionId,
@@ -156,8 +157,8 @@ impl Broker {
         self.answer(to, ResponseBody::WriteTxnMarkers(results), ctx);
     }
 
-    /// `kafka-transactions abort`: ends the transaction that begins at an offset, in this partition only. The
-    /// coordinator does not learn of it (KIP-664).
+    /// Aborts the transaction that begins at offset `from`, in this partition only, like `kafka-transactions abort`.
+    /// The coordinator does not learn of it (KIP-664).
     pub(super) fn abort_transaction(&mut self, partition: PartitionId, from: u64, ctx: &mut Ctx) {
         let marker = self.leader_of(partition).and_then(|replica| {
             let found = replica

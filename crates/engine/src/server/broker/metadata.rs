@@ -10,10 +10,10 @@ use crate::trace::Fact;
 use crate::wire::{MetadataEntry, MetadataRecord, PartitionState};
 
 impl Broker {
-    /// Makes replicas leaders and followers according to new records (`ReplicaManager.applyDelta`). Only the last state
-    /// of each partition counts, because Kafka's brokers get the difference between two images.
+    /// Applies new metadata records, which make replicas leaders or followers (`ReplicaManager.applyDelta`). Only the
+    /// last state of each partition counts, because Kafka's brokers get the delta between two images.
     ///
-    /// A restarted process waits until it has applied its own registration, since older records may be out of date
+    /// A restarted process waits until it has applied its own registration, since older records may be stale
     /// (`BrokerServer.startup`).
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
         let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
@@ -44,7 +44,8 @@ impl Broker {
                 return;
             }
             self.has_caught_up = true;
-            // A log of a topic that was deleted meanwhile is a stray, and no replica any more (`LogManager.loadLog`).
+            // The log of a topic that was deleted meanwhile is a stray log, and no longer a replica
+            // (`LogManager.loadLog`).
             let on_disk = self.replicas.iter().map(|(partition, _)| partition);
             let strays = on_disk.filter(|partition| self.image.is_deleted(partition.topic));
             for partition in self.image.partitions.keys().copied().chain(strays) {
@@ -59,8 +60,9 @@ impl Broker {
         self.configure_logs();
     }
 
-    /// Updates the topic settings of the logs, after the replicas (`BrokerMetadataPublisher.onMetadataUpdate`). So a
-    /// lower `min.insync.replicas` takes effect on the high watermark only at the next append or fetch.
+    /// Refreshes the `min.insync.replicas` of each topic. This runs after the replicas are updated
+    /// (`BrokerMetadataPublisher.onMetadataUpdate`), so a lower value affects the high watermark only at the next
+    /// append or fetch.
     fn configure_logs(&mut self) {
         let of_cluster = self.image.configs.min_insync_replicas();
         self.topic_minimums.clear();
@@ -109,7 +111,7 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Applies one partition state. The change remains the cause of later events.
+    /// Applies a partition's new state to the local replica. The recorded change remains the cause of later events.
     fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
         let config = self.log_config(partition.topic);
         self.may_flush |= config.flush_messages.0.is_some();
@@ -166,10 +168,12 @@ impl Broker {
         self.complete_fetches(partition, ctx);
     }
 
-    /// Deletes a replica that was reassigned to another broker (`ReplicaManager.stopPartitions`).
+    /// Deletes a replica that was reassigned to another broker, or whose topic was deleted
+    /// (`ReplicaManager.stopPartitions`).
     fn drop_replica(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         if let Some(replica) = self.replicas.remove(partition) {
-            // The leader of a deleted topic tries once (`RemoteLogManager.stopPartitions`).
+            // The leader of a deleted topic tries once to delete its remote segments
+            // (`RemoteLogManager.stopPartitions`).
             if replica.is_leader() && self.image.is_deleted(partition.topic) {
                 delete_remote(partition, &|_| true, ctx);
             }

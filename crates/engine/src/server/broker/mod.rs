@@ -87,13 +87,13 @@ pub struct Broker {
     id: BrokerId,
     config: Arc<BrokerConfig>,
     image: Arc<MetadataImage>,
-    /// The last levels that it has read in the metadata log. They stay on its disk.
+    /// The last feature levels that the broker has read from the metadata log. Kept on disk across restarts.
     features: Option<crate::wire::FeatureLevels>,
     replicas: Replicas,
     connections: Connections,
     purgatory: Purgatory,
     fetchers: ShortMap<BrokerId, Fetcher>,
-    /// The partitions that it does not copy, by order (see `fall_behind.rs`).
+    /// The partitions that a command has told the broker to stop replicating (see `fall_behind.rs`).
     behind: BTreeSet<PartitionId>,
     controller: ControllerLink,
     coordinator: Coordinator,
@@ -101,7 +101,7 @@ pub struct Broker {
     proposals: Proposals,
     producer_ids: ProducerIds,
     disk: Disk,
-    /// Whether a log has had `flush.messages`. Until then, no write needs to look for it.
+    /// Whether any log has ever had `flush.messages`. Until then, writes skip the check for flushes.
     may_flush: bool,
     quotas: Quotas,
     /// `min.insync.replicas` of topics that override it, as the logs know it (see `metadata.rs`).
@@ -115,11 +115,12 @@ pub struct Broker {
     peers: peers::Peers,
     /// Whether this process has applied its own registration and acts on metadata.
     has_caught_up: bool,
-    /// Number of earlier processes. A broker that joins later begins with 1.
+    /// The number of earlier incarnations of the broker's process. Starts at 1 for a broker that joins the cluster
+    /// later.
     incarnations: u32,
     /// Whether the last process exited cleanly.
     stopped_in_order: bool,
-    /// Appends of the current request whose waiting requests are not completed yet.
+    /// The appends of the current request whose delayed requests have not been completed yet.
     appended: Vec<Appended>,
 }
 
@@ -127,14 +128,14 @@ pub struct Broker {
 #[derive(Debug, Clone, Copy)]
 struct Appended {
     partition: PartitionId,
-    /// The event of the append, or of the high watermark's move.
+    /// The event of the append, or of the high watermark's advance.
     cause: EventId,
-    /// Whether the high watermark moved with it.
+    /// Whether the append advanced the high watermark.
     is_committed: bool,
 }
 
 impl Broker {
-    /// A broker that has not started.
+    /// Creates a broker that has not started yet.
     pub fn new(id: BrokerId, rack: Option<Arc<str>>, controllers: Arc<[NodeId]>, config: Arc<BrokerConfig>) -> Self {
         Self {
             id,
@@ -218,7 +219,7 @@ impl Broker {
         }
     }
 
-    /// Handles a request and, as long as each is answered at once, those held behind it.
+    /// Handles a request, then those queued behind it on the connection for as long as each gets an immediate response.
     fn on_request(&mut self, from: NodeId, request: Box<Request>, ctx: &mut Ctx) {
         if !self.is_open() {
             self.connections.close(from, request.channel);
@@ -231,8 +232,8 @@ impl Broker {
         }
     }
 
-    /// Handles held requests whose connection is free again. A loop instead of a recursion, so that a long queue cannot
-    /// overflow the stack.
+    /// Handles the queued requests of connections that are unmuted again. Loops instead of recursing, so that a long
+    /// queue cannot overflow the stack.
     fn drain_held(&mut self, ctx: &mut Ctx) {
         while let Some((to, held)) = self.connections.next_released() {
             ctx.set_cause(held.cause);
@@ -328,7 +329,7 @@ impl Broker {
         ctx.respond(to, body);
     }
 
-    /// Closes a client's connection in place of a response.
+    /// Closes a client's connection instead of responding.
     fn hang_up(&mut self, to: ReplyTo, ctx: &mut Ctx) {
         self.connections.close(to.node, to.channel);
         ctx.disconnect(to.node, to.channel);
@@ -378,7 +379,7 @@ impl Broker {
         }
     }
 
-    /// The `node.id`.
+    /// The broker's number, from 1. Equals its `node.id` unless the run sets other ids.
     pub fn id(&self) -> BrokerId {
         self.id
     }
@@ -388,13 +389,14 @@ impl Broker {
         self.replicas.get(partition)
     }
 
-    /// A replica to corrupt, for tests of the invariants.
+    /// Returns a partition's replica for modification, creating it if needed, so that tests can break the invariants.
     #[doc(hidden)]
     pub fn corrupt_replica(&mut self, partition: PartitionId) -> &mut Replica {
         self.replicas.or_default(partition)
     }
 
-    /// A throttled client whose connection is not muted, and the end of its throttle time. For the invariants.
+    /// Finds a throttled client whose connection is wrongly unmuted, and returns it with the end of its throttle time.
+    /// Used to check the invariants.
     pub fn throttled_but_read(&self, now: Micros) -> Option<(NodeId, Micros)> {
         self.connections.throttled_but_read(now)
     }
@@ -405,7 +407,7 @@ impl Broker {
         self.coordinator.groups.corrupt_assignments(partitions);
     }
 
-    /// Sets a group's committed offset, for tests of the invariants. Returns whether the group is here.
+    /// Overwrites a group's committed offset, for tests of the invariants. Returns whether this broker has the group.
     #[doc(hidden)]
     pub fn corrupt_offset(
         &mut self,
@@ -422,7 +424,7 @@ impl Broker {
         self.connections.corrupt_throttled();
     }
 
-    /// Whether an ISR proposal for the partition is unanswered.
+    /// Whether an ISR change that the broker proposed for the partition still awaits the controller's response.
     pub fn has_proposed(&self, partition: PartitionId) -> bool {
         self.proposals.has(partition)
     }
@@ -437,13 +439,14 @@ impl Broker {
         self.replicas.iter()
     }
 
-    /// The used bytes of its disk: all logs, and the files of deleted segments and replicas that are still there.
+    /// Returns the bytes used on the broker's disk: all logs, plus deleted segments and replicas whose files still
+    /// exist.
     pub fn stored_bytes(&self, now: Micros) -> u64 {
         let logs = self.replicas().map(|(_, replica)| replica.log.disk_bytes(now));
         logs.sum::<u64>() + self.disk.deleted_logs_bytes(now)
     }
 
-    /// Gives the machine a disk of that size, with the same files. The process need not run.
+    /// Sets the size of the broker's disk and keeps its files. The process need not be running.
     pub(crate) fn resize_disk(&mut self, bytes: u64) {
         Arc::make_mut(&mut self.config).disk_bytes = bytes;
     }
@@ -463,17 +466,17 @@ impl Broker {
         &self.image
     }
 
-    /// The broker's coordinator.
+    /// The broker's group and transaction coordinator.
     pub fn coordinator(&self) -> &Coordinator {
         &self.coordinator
     }
 
-    /// Number of parked produce requests and of parked fetches.
+    /// Returns the number of produce requests and the number of fetches in the purgatory.
     pub(crate) fn parked(&self) -> (usize, usize) {
         self.purgatory.len()
     }
 
-    /// Number of requests held behind another one of their connection.
+    /// The number of requests queued behind an earlier one on the same connection.
     pub fn held(&self) -> usize {
         self.connections.held()
     }
@@ -488,7 +491,7 @@ impl Broker {
         self.coordinator_for(group) == Ok(self.id)
     }
 
-    /// The replica if it leads, or the error for the client.
+    /// Returns the partition's replica if this broker is its leader, or else the error for the client.
     fn leader_of(&mut self, partition: PartitionId) -> Result<&mut Replica, ErrorCode> {
         if self.replicas.get(partition).is_none() {
             return Err(self.not_here(partition));

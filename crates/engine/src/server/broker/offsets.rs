@@ -73,8 +73,8 @@ impl Replica {
         })
     }
 
-    /// The answer of ListOffsets (`Partition.fetchOffsetForTimestamp`). A timestamp counts only for records that the
-    /// client may read.
+    /// Looks up the offset for a ListOffsets request, or returns `UNKNOWN_OFFSET`
+    /// (`Partition.fetchOffsetForTimestamp`). A timestamp matches only records that the client may read.
     ///
     /// # Errors
     /// `NOT_LEADER_OR_FOLLOWER`, and `OFFSET_NOT_AVAILABLE` at a new leader.

@@ -1,4 +1,4 @@
-//! A broker's requests to other brokers about transactions. It sends them to itself over the network, too.
+//! A broker's requests to other brokers about transactions. Requests to the broker itself also go over the network.
 
 use super::markers::SentMarkers;
 use super::verification::Verifying;
@@ -8,7 +8,7 @@ use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlightRequest, 
 use crate::node::{Alarm, BrokerTimer, ClientTimer, Ctx, Timer};
 use crate::wire::{Channel, ResponseBody};
 
-/// The open requests, and those that wait for another try.
+/// A broker's transaction requests to other brokers (verifications and markers), in flight or waiting for a retry.
 #[derive(Debug, Clone)]
 pub(super) struct Peers {
     pub(super) client: NetworkClient,
@@ -25,7 +25,7 @@ impl Peers {
             kind,
             login: None,
             max_in_flight: usize::MAX,
-            // Stands for the broker's `request.timeout.ms`, which has the same default.
+            // Used instead of the broker's `request.timeout.ms`, which has the same default.
             request_timeout_us: config.replica_socket_timeout_us,
             retry: Backoff::new(kind, 50_000, 50_000),
             reconnect: Backoff::new(kind, 50_000, 50_000),
@@ -45,7 +45,7 @@ impl Peers {
 }
 
 impl Broker {
-    /// Handles the end of a request; without a body, the request was lost.
+    /// Handles the response to a transaction request sent to another broker. `body` is `None` if the request was lost.
     pub(super) fn on_peer_response(&mut self, correlation: u32, body: Option<ResponseBody>, ctx: &mut Ctx) {
         let peers = &mut self.peers;
         peers.client.take(correlation);

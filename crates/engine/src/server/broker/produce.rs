@@ -12,7 +12,8 @@ use crate::wire::{Acks, ProduceRequest, ProduceResponse, ProducedPartition};
 use std::rc::Rc;
 
 impl Broker {
-    /// `ReplicaManager.appendRecords`, after the disk has taken the data.
+    /// Validates and appends the batches of a produce request after its simulated disk write, then responds as `acks`
+    /// requires (`ReplicaManager.appendRecords`).
     pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, guards: &Guards, ctx: &mut Ctx) {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
@@ -63,7 +64,8 @@ impl Broker {
         self.complete_delayed(ctx);
     }
 
-    /// A leader counts its in-sync replicas before it looks at a batch (`Partition.appendRecordsToLeader`).
+    /// Checks that this broker leads the partition and, for acks=all, that the ISR is large enough. Kafka does this
+    /// before it validates the batch (`Partition.appendRecordsToLeader`).
     fn check_min_isr(&mut self, partition: PartitionId, acks: Acks) -> Result<(), ErrorCode> {
         let min_insync = self.min_insync_replicas(partition);
         let replica = self.leader_of(partition)?;
@@ -137,8 +139,8 @@ impl Broker {
             "leader epochs in a log never fall"
         );
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
-            // A repeat stores nothing, but the high watermark is computed again as after any append. It may have waited
-            // for a follower outside the ISR that no longer counts as caught up.
+            // A duplicate stores nothing, but the high watermark is recomputed as after any append. A follower outside
+            // the ISR may have held it back, and no longer count as caught up.
             let cause = ctx.cause();
             if self.move_high_watermark(partition, ctx).is_some() {
                 self.appended.push(Appended {
@@ -182,7 +184,8 @@ impl Broker {
         Ok(base_offset)
     }
 
-    /// Completes the produce when the high watermark has passed all of `waits`, possibly at once.
+    /// Runs `completion` once the high watermark of each partition in `waits` has reached its offset. Until then, parks
+    /// the request in the purgatory.
     pub(super) fn park_produce(
         &mut self,
         waits: Vec<(PartitionId, Offset)>,
@@ -269,8 +272,8 @@ impl Broker {
 }
 
 impl Replica {
-    /// Returns the offset of an earlier copy of the batch. The producer gets the same answer as for a new append
-    /// (`UnifiedLog.analyzeAndValidateProducerState`).
+    /// Checks a batch's epoch and sequence numbers, and returns the original's offset if it is a duplicate. The
+    /// producer gets the same response as for a new append (`UnifiedLog.analyzeAndValidateProducerState`).
     ///
     /// Kafka removes expired producers every ten minutes; here they are removed when one of them writes.
     pub(super) fn find_duplicate(

@@ -8,7 +8,7 @@ use crate::wire::{
 };
 use std::ops::Range;
 
-/// Pause after a refusal by the controller (`RETRY_BACKOFF_MS`).
+/// The backoff after the controller has refused to allocate a block (`RETRY_BACKOFF_MS`).
 const RETRY_AFTER_US: Micros = 50_000;
 
 /// The current block of ids and the next one.
@@ -34,7 +34,7 @@ impl ProducerIds {
         self.current.next()
     }
 
-    /// Whether the next block has to be requested: nine of ten ids are used (`PID_PREFETCH_THRESHOLD`).
+    /// Whether the next block must be requested, because 90 % of the current one is used (`PID_PREFETCH_THRESHOLD`).
     fn is_short(&self) -> bool {
         let left = self.current.end.saturating_sub(self.current.start);
         self.next.is_none() && left <= self.block / 10
@@ -42,7 +42,8 @@ impl ProducerIds {
 }
 
 impl Broker {
-    /// Assigns a producer id. Without one the answer is `COORDINATOR_LOAD_IN_PROGRESS`, which clients retry.
+    /// Handles InitProducerId by assigning a producer id. If none is available, responds with
+    /// `COORDINATOR_LOAD_IN_PROGRESS`, which clients retry.
     pub(super) fn init_producer_id(&mut self, to: ReplyTo, ctx: &mut Ctx) {
         let id = self.producer_ids.take();
         if self.producer_ids.is_short() {

@@ -5,8 +5,8 @@ use crate::log::Marker;
 use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
 use crate::wire::{FetchRequest, ProduceResponse, ProducedPartition};
 
-/// Parked requests (`DelayedOperationPurgatory`). Bounded: at most one per connection, and one commit per member of a
-/// coordinated group.
+/// The delayed produce and fetch requests (`DelayedOperationPurgatory`). Bounded: at most one per connection, and one
+/// offset commit per member of a coordinated group.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Purgatory {
     produces: Vec<ParkedProduce>,
@@ -29,7 +29,7 @@ pub(super) struct ParkedProduce {
 }
 
 impl ParkedProduce {
-    /// Removes completed partitions and records their errors.
+    /// Stops waiting for each partition for which the callback returns a result, and records any error in the response.
     pub(super) fn settle(&mut self, mut how: impl FnMut(PartitionId, Offset) -> Option<ErrorCode>) {
         let (completion, first_error) = (&mut self.completion, &mut self.error);
         self.waits.retain(|(partition, until)| {
@@ -54,14 +54,14 @@ impl ParkedProduce {
     }
 }
 
-/// The action after an append is committed.
+/// The action to take once an append is committed or has failed.
 #[derive(Debug, Clone)]
 pub(super) enum Completion {
     /// Answer the producer. The last field is the request's size in bytes.
     Produce(ReplyTo, ProduceResponse, u32),
     /// Answer the transaction coordinator.
     Markers(ReplyTo, Marker, Vec<ProducedPartition>),
-    /// Report to the group coordinator, by its token.
+    /// Report the result to this broker's coordinator, under the token of its write.
     Stored(u64),
 }
 
@@ -88,7 +88,8 @@ impl Purgatory {
         self.produces.push(parked);
     }
 
-    /// Completes the partition in the parked produces. Returns a produce that waits for nothing more.
+    /// Checks `partition` in the delayed produce requests with the callback. Removes and returns the first request that
+    /// has nothing left to wait for.
     pub(super) fn settled_produce(
         &mut self,
         partition: PartitionId,

@@ -11,7 +11,8 @@ use crate::base::{BrokerId, ErrorCode, Offset};
 use crate::wire::{FetchPartition, FetchRequest, ServedBy};
 
 impl Broker {
-    /// Who serves a consumer's fetch that this replica could answer.
+    /// Decides which replica serves a consumer's fetch: this one, or a preferred read replica to which the leader
+    /// redirects it.
     #[inline]
     pub(super) fn served_by(
         &self,
@@ -22,7 +23,8 @@ impl Broker {
     ) -> ServedBy {
         match (&request.rack, readable) {
             _ if !replica.is_leader() => ServedBy::Follower,
-            // Kafka's consumer checks its position at the leader before it fetches. So a divergence comes first.
+            // Kafka's consumer validates its position at the leader before it fetches, so a divergence takes precedence
+            // over a redirect.
             (Some(rack), Readable::UpTo(_)) if self.config.is_rack_aware => self
                 .preferred_read_replica(replica, rack, wanted.fetch_offset)
                 .map_or(ServedBy::Leader, ServedBy::PreferredReplica),
@@ -52,13 +54,14 @@ impl Broker {
 }
 
 impl Replica {
-    /// The part that a consumer may read at a follower, whether or not it is in the ISR (`Partition.readRecords`).
+    /// Returns the part of the log that a consumer may read from this follower, in the ISR or not
+    /// (`Partition.readRecords`).
     ///
     /// An offset between the high watermark and the end of the log gets no records and no error. KIP-392 proposed
     /// `OFFSET_NOT_AVAILABLE` for it, but brokers send that only for ListOffsets.
     ///
     /// # Errors
-    /// `OFFSET_OUT_OF_RANGE` for an offset that this log does not have. The consumer then asks the leader.
+    /// `OFFSET_OUT_OF_RANGE` for an offset that this log does not have. The consumer then goes back to the leader.
     pub(super) fn readable_at_follower(&self, wanted: &FetchPartition) -> Result<Readable, ErrorCode> {
         let has_offset = (self.log.start()..=self.log.end()).contains(&wanted.fetch_offset);
         if has_offset && self.divergence(wanted)?.is_none() {

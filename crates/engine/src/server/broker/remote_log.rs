@@ -1,5 +1,5 @@
-//! The broker's work on the remote store in the background: copying, freeing and deleting (KIP-405,
-//! `RemoteLogManager`). Only a leader writes to the store. These calls take no time here.
+//! The background tasks of tiered storage: uploading segments, deleting local ones, and expiring remote ones (KIP-405,
+//! `RemoteLogManager`). Only a leader writes to the remote store. These calls take no simulated time.
 
 use super::Broker;
 use crate::base::{Offset, PartitionId};
@@ -9,7 +9,7 @@ use crate::trace::Fact;
 use std::rc::Rc;
 
 impl Broker {
-    /// Runs the task now. Kafka does that when a leader or a topic's config changes.
+    /// Schedules the tiered storage task to run now, as Kafka does when a leader or a topic's config changes.
     pub(super) fn wake_remote_log_task(&mut self, ctx: &mut Ctx) {
         let alarm = &mut self.log_tasks.remote_log;
         alarm.arm(ctx.now(), BrokerTimer::RemoteLogTask, ctx);
@@ -33,7 +33,7 @@ impl Broker {
         self.drain_held(ctx);
     }
 
-    /// Copies closed segments in their order, until one fails (`RLMCopyTask.copyLogSegmentsToRemote`).
+    /// Uploads closed segments to the remote store in order, until one fails (`RLMCopyTask.copyLogSegmentsToRemote`).
     fn copy_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let (replica, now) = (self.replicas.or_default(partition), ctx.now().cast_signed());
         let mut from = replica
@@ -51,8 +51,8 @@ impl Broker {
         replica.log.note_copied(ctx.remote_store.segments(partition));
     }
 
-    /// Moves the log start offset past the remote segments that go, and then deletes them. Without
-    /// `remote.storage.enable`, all go.
+    /// Moves the log start offset past the expired remote segments, and then deletes them. Without
+    /// `remote.storage.enable`, all remote segments are deleted.
     fn expire_remote_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let replica = self.replicas.or_default(partition);
         let (log, stored) = (&replica.log, ctx.remote_store.segments(partition));
@@ -78,7 +78,8 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Applies `local.retention.*`. Each replica frees its own disk.
+    /// Deletes local segments that are already in the remote store, according to `local.retention.*`. Each replica does
+    /// this for its own disk.
     pub(super) fn free_copied_segments(&mut self, partition: PartitionId, breach: Breach, ctx: &mut Ctx) {
         let replica = self.replicas.or_default(partition);
         let stored = ctx.remote_store.segments(partition);
@@ -96,7 +97,7 @@ impl Broker {
     }
 }
 
-/// Deletes the segments that `goes` selects, until one fails.
+/// Deletes the remote segments for which `goes` returns `true`, until a deletion fails.
 pub(super) fn delete_remote(partition: PartitionId, goes: &dyn Fn(&RemoteSegment) -> bool, ctx: &mut Ctx) {
     let stored = ctx.remote_store.segments(partition).iter();
     let selected: Vec<Rc<RemoteSegment>> = stored.filter(|remote| goes(remote)).cloned().collect();
@@ -109,7 +110,8 @@ pub(super) fn delete_remote(partition: PartitionId, goes: &dyn Fn(&RemoteSegment
     }
 }
 
-/// Returns the first and the last offset of the segment, or records that the store refuses the call.
+/// Simulates a call to the remote store for a segment, and returns its first and last offset. If the store refuses,
+/// records an event and returns `None`.
 pub(super) fn call_store(
     call: StoreCall,
     partition: PartitionId,

@@ -10,7 +10,7 @@ use crate::trace::Fact;
 use crate::wire::{ALL_BROKERS, FetchPartition, FetchedPartition};
 use std::rc::Rc;
 
-/// What the store has given for a partition of a fetch: the offset up to which the fetch may read.
+/// The result of a remote read for one partition of a fetch: the offset up to which the fetch may read, or an error.
 pub(super) type RemoteResult = (PartitionId, Result<Offset, ErrorCode>);
 
 /// The reads that wait for the store. Bounded: one for each connection, and one for each partition and leader epoch.
@@ -22,9 +22,9 @@ pub(super) struct RemoteReads {
 
 #[derive(Debug, Clone)]
 enum RemoteRead {
-    /// A consumer's fetch (`DelayedRemoteFetch`), and whether the store needs longer than the broker waits.
+    /// A consumer's fetch (`DelayedRemoteFetch`), and whether the read exceeds `remote.fetch.max.wait.ms`.
     Fetch(ParkedFetch, bool),
-    /// A follower in that leader epoch, which asks again for the state in a segment.
+    /// A follower's retry, in this leader epoch, to read the leader epochs and producer state of a remote segment.
     Follower(PartitionId, LeaderEpoch, Rc<RemoteSegment>),
 }
 
@@ -36,7 +36,8 @@ impl RemoteReads {
 }
 
 impl Replica {
-    /// Reads the remote segment with this offset. Returns its end, or the offset itself for a read that `is_late`.
+    /// Reads the remote segment that contains `offset`, and returns its end offset. If the read has timed out
+    /// (`is_late`), returns `offset` itself.
     ///
     /// # Errors
     /// `OFFSET_OUT_OF_RANGE` if the store has no such segment, and `UNKNOWN_SERVER_ERROR` if it refuses.
@@ -67,7 +68,8 @@ impl Replica {
         Ok(if is_late { offset } else { remote.end })
     }
 
-    /// Whether the record at this offset is in the log, but not on the disk.
+    /// Whether the offset is only in the remote store: at or after the log start offset, but before the local log start
+    /// offset.
     #[inline]
     pub(super) fn is_only_remote(&self, offset: Offset) -> bool {
         offset < self.log.local_start() && offset >= self.log.start()
@@ -81,7 +83,7 @@ impl Broker {
         configs.get(&own, name).or(configs.get(ALL_BROKERS, name))
     }
 
-    /// `remote.fetch.max.wait.ms`, in µs.
+    /// The effective `remote.fetch.max.wait.ms`: the dynamic config if set, or else the static one.
     pub fn remote_fetch_max_wait_us(&self) -> Micros {
         let dynamic_ms = self.dynamic_config("remote.fetch.max.wait.ms");
         let dynamic_us = dynamic_ms.and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
@@ -127,8 +129,9 @@ impl Broker {
         self.answer_parked(parked, &results, ctx);
     }
 
-    /// Where a follower begins whose next record is only in the store: at the start of this disk, or with
-    /// `follower.fetch.last.tiered.offset.enable` after the last copied record, if it is empty (KIP-1023).
+    /// Returns where a follower restarts its log when its next record is only in the remote store: at the leader's
+    /// local log start offset. With `follower.fetch.last.tiered.offset.enable`, an empty follower starts after the last
+    /// uploaded record (KIP-1023).
     #[cold]
     pub(super) fn start_for_follower(&self, replica: &Replica, wanted: &FetchPartition) -> Option<EpochEnd> {
         let dynamic = self.dynamic_config("follower.fetch.last.tiered.offset.enable");
@@ -165,8 +168,8 @@ impl Broker {
         true
     }
 
-    /// Reads the leader epochs and producers of a segment. If the store refuses, the follower asks again after
-    /// `replica.fetch.backoff.ms`, and fetches nothing until then.
+    /// Reads the leader epochs and producer state of a remote segment, and returns whether that succeeded. If not, the
+    /// follower retries after `replica.fetch.backoff.ms`, and fetches nothing until then.
     fn read_state(&mut self, partition: PartitionId, remote: Rc<RemoteSegment>, ctx: &mut Ctx) -> bool {
         if let Some([first, last]) = call_store(StoreCall::Read, partition, &remote, ctx) {
             ctx.record(Fact::FollowsAfterStore { partition, first, last });

@@ -1,7 +1,7 @@
 //! A replica: a log, and the broker's role for it.
 //!
-//! The rules are free of messages and stand in the neighbouring files: `leadership`, `isr`, `high_watermark` and
-//! `read`.
+//! A replica's rules send no messages. Those for leadership, reads and truncation are here, and others are in
+//! neighbouring files such as `isr` and `high_watermark`.
 
 use super::isr::{Follower, Leading};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, ShortMap};
@@ -10,10 +10,10 @@ use crate::node::Bug;
 use crate::wire::{BrokerState, FetchPartition, IsolationLevel, PartitionState};
 use std::rc::Rc;
 
-/// One broker's copy of a partition (`Partition`).
+/// One broker's replica of a partition (Kafka's `Partition`).
 #[derive(Debug, Clone, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct Replica {
-    /// The records.
     pub log: Log,
     /// The offset below which this replica knows the records to be committed.
     pub high_watermark: Offset,
@@ -22,7 +22,7 @@ pub struct Replica {
     pub(super) partition_epoch: u32,
     pub(super) role: ReplicaRole,
     pub(super) truncation: Option<Truncation>,
-    /// The high watermark on disk.
+    /// The high watermark of the last checkpoint on disk.
     checkpoint: Offset,
 }
 
@@ -36,7 +36,7 @@ pub(super) enum ReplicaRole {
     Leader(Leading),
     /// Fetches from the leader.
     Follower {
-        /// `None` while the partition has no leader.
+        /// The broker to fetch from; `None` while the partition has no leader.
         leader: Option<BrokerId>,
     },
 }
@@ -46,28 +46,28 @@ pub(super) enum ReplicaRole {
 pub struct Truncation {
     /// Time of the truncation.
     pub at_us: Micros,
-    /// End of the log afterwards.
+    /// The log end offset after the truncation.
     pub to: Offset,
     /// Number of records removed.
     pub records: u64,
-    /// The first removed batches: at least eight records, or all.
+    /// The first removed batches: enough for at least eight records, or all of them if there are fewer.
     pub first: Vec<LogEntry>,
 }
 
-/// What a replica's rules need to know beside its own state.
+/// The broker state and settings that a replica needs for its ISR and high watermark decisions.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)] // Plain data.
 pub struct ReplicaContext<'a> {
     /// The replica's broker.
     pub me: BrokerId,
-    /// The current time.
     pub now: Micros,
-    /// `replica.lag.time.max.ms`.
+    /// How long a follower may lag before it leaves the ISR (`replica.lag.time.max.ms`).
     pub lag_time_max_us: Micros,
     /// `min.insync.replicas`: the topic's own, or the cluster's.
     pub min_insync_replicas: u8,
     /// The registered brokers, as this broker knows them.
     pub brokers: &'a ShortMap<BrokerId, BrokerState>,
-    /// The built-in mistake, if any.
+    /// The bug that is deliberately injected into the run, if any.
     pub bug: Option<Bug>,
 }
 
@@ -99,7 +99,8 @@ impl Replica {
         self.log.append_as_follower(entries)
     }
 
-    /// The end of what a consumer may read.
+    /// Returns the offset up to which a consumer may read: the high watermark, or the last stable offset for
+    /// `read_committed`.
     #[inline]
     pub fn readable_end(&self, isolation: IsolationLevel) -> Offset {
         match isolation {
@@ -108,8 +109,8 @@ impl Replica {
         }
     }
 
-    /// What is stored.
     #[must_use]
+    #[allow(missing_docs)] // A plain getter.
     pub fn log(&self) -> &Log {
         &self.log
     }
@@ -175,13 +176,13 @@ impl ReplicaContext<'_> {
 /// Effect of a new partition state on a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReplicaChange {
-    /// None: the state is older than the known one.
+    /// Nothing changed, because the state is older than the one that the replica has.
     None,
     /// The replica leads in a new epoch.
     BecameLeader,
     /// The replica follows in a new epoch, or there is no leader.
     BecameFollower,
-    /// The replica still leads, with another ISR or other followers.
+    /// The replica is still the leader in the same epoch; the ISR or the followers may have changed.
     Updated,
     /// The replica still follows the same leader.
     SameLeader,
@@ -253,15 +254,16 @@ impl Replica {
 /// The part of a log that a fetch may read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Readable {
-    /// Everything below this offset.
+    /// The fetch may read all records below this offset.
     UpTo(Offset),
-    /// Nothing, because the reader's log diverges. This is the last epoch end that both logs can share.
+    /// The fetch may read nothing, because the reader's log has diverged. Holds the last epoch end that both logs can
+    /// share.
     Diverging(EpochEnd),
 }
 
 impl Replica {
-    /// The part that a fetch may read: committed records for consumers, the whole log for followers
-    /// (`Partition.fetchRecords`, `Partition.readRecords`). `bug` is the built-in mistake.
+    /// Returns the part of the log that a fetch may read: committed records for consumers, the whole log for followers
+    /// (`Partition.fetchRecords`, `Partition.readRecords`). `bug` is the injected bug, if any.
     ///
     /// # Errors
     /// `FENCED_LEADER_EPOCH`, `UNKNOWN_LEADER_EPOCH` (KIP-320), `NOT_LEADER_OR_FOLLOWER`, `OFFSET_OUT_OF_RANGE`.
@@ -305,7 +307,8 @@ impl Replica {
         }))
     }
 
-    /// Fences a request with another leader epoch. One without an epoch passes (`Partition.checkCurrentLeaderEpoch`).
+    /// Rejects a request whose leader epoch differs from the replica's. A request without an epoch passes
+    /// (`Partition.checkCurrentLeaderEpoch`).
     pub(super) fn check_leader_epoch(&self, epoch: Option<LeaderEpoch>) -> Result<(), ErrorCode> {
         match epoch {
             Some(epoch) if epoch < self.leader_epoch => Err(ErrorCode::FencedLeaderEpoch),
@@ -321,7 +324,9 @@ impl Replica {
             .is_some_and(|leading| self.high_watermark >= leading.epoch_start)
     }
 
-    /// Where this log ends the reader's last epoch, if that is before the reader's fetch offset (KIP-595).
+    /// Checks the reader's last fetched epoch against this log (KIP-595). Returns the diverging epoch and its end
+    /// offset, or `None` if the logs agree or no epoch was sent. Fails with `OFFSET_OUT_OF_RANGE` if the epoch has no
+    /// end offset here, or the fetch offset is before the log start.
     pub(super) fn divergence(&self, wanted: &FetchPartition) -> Result<Option<EpochEnd>, ErrorCode> {
         let Some(epoch) = wanted.last_fetched_epoch else {
             return Ok(None);
@@ -358,7 +363,8 @@ impl Replica {
         self.note_truncation(removed, now)
     }
 
-    /// Limits the high watermark to the end of the log, and remembers what was removed. Returns the number of records.
+    /// Limits the high watermark to the log end offset after a truncation, and remembers what was removed. Returns the
+    /// number of removed records, or `None` if nothing was removed.
     pub(super) fn note_truncation(&mut self, removed: Option<Removed>, now: Micros) -> Option<u64> {
         self.high_watermark = self.high_watermark.min(self.log.end());
         let removed = removed?;

@@ -1,7 +1,7 @@
 //! The replicas of a broker, with the fetch sessions of their followers.
 //!
-//! **Invariant:** a partition is idle in a session only while its replica is unchanged. Each method that hands out a
-//! mutable replica first makes it active again, so no caller has to think of the sessions.
+//! **Invariant:** a partition is idle in a session (fetches skip it) only while its replica is unchanged. Each method
+//! that returns a mutable replica first makes the partition active again, so callers can ignore the sessions.
 
 use super::fetch_session::FetchSession;
 use super::replica::{Replica, ReplicaRole};
@@ -71,7 +71,8 @@ impl Replicas {
         self.sessions.insert(follower.broker, session);
     }
 
-    /// Returns the partitions of a fetch that have to be read, in its order: the active ones of its session, or all.
+    /// Returns the partitions that a fetch has to read, each with its index in the request: the active partitions of
+    /// the fetch session, or all if there is no session.
     #[inline]
     pub(super) fn active<'r>(
         &self,
@@ -84,7 +85,8 @@ impl Replicas {
         indexes.map(|index| (index, &request.partitions[index]))
     }
 
-    /// Returns what a fetch asks of a partition; `None` if the partition is idle or not in the fetch.
+    /// Returns the entry for a partition in a fetch request, or `None` if the partition is idle in the fetch session or
+    /// not in the request.
     pub(super) fn find_active<'r>(
         &self,
         to: ReplyTo,
@@ -103,14 +105,15 @@ impl Replicas {
         self.sessions.get(&request.replica?.broker)?.active_in(to)
     }
 
-    /// Returns a replica in which a follower's fetch is to be recorded. The partition stays idle for the other
-    /// followers, so the caller must change nothing that they can read.
+    /// Returns a replica so that a follower's fetch can be recorded in it. The partition stays idle in the fetch
+    /// sessions of other followers, so the caller must not change anything that they can read.
     pub(super) fn fetched_mut(&mut self, partition: PartitionId) -> Option<&mut Replica> {
         self.by_partition.get_mut(partition)
     }
 
-    /// Makes a partition idle in a follower's session. `index` is its place in the follower's requests. The follower
-    /// must be in the ISR, and must have the whole log and its high watermark.
+    /// Marks a partition as idle in a follower's fetch session, so that its fetches skip the partition. `index` is the
+    /// partition's index in the follower's requests. The follower must be in the ISR, and must have the whole log and
+    /// its high watermark.
     pub(super) fn deactivate(&mut self, partition: PartitionId, follower: BrokerId, index: usize) {
         let replica = self.by_partition.get_mut(partition);
         if let Some(known) = replica.and_then(|replica| replica.follower_mut(follower))

@@ -1,4 +1,4 @@
-//! The throttle of replicas that catch up (KIP-73, `ReplicaFetcherThread.shouldFollowerThrottle`).
+//! Replication throttling, for replicas that are catching up (KIP-73, `ReplicaFetcherThread.shouldFollowerThrottle`).
 //!
 //! Only the follower's side is simulated. `kafka-reassign-partitions --throttle` sets both sides to the same rate.
 
@@ -6,20 +6,21 @@ use crate::base::{BrokerId, Micros, PartitionId};
 use crate::wire::{ALL_BROKERS, MetadataImage};
 
 const RATE: &str = "follower.replication.throttled.rate";
-/// A throttled follower looks at its rate again after this time, because an administrator may have raised it.
+/// A throttled follower checks its rate limit again after this time, because an administrator may have raised it.
 const LOOK_AGAIN_US: Micros = 1_000_000;
 
-/// The bytes that a broker's throttled replicas have fetched.
+/// A broker's replication throttle, which counts the bytes that its throttled replicas fetch.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Throttle {
     /// The broker's `node.id`, by which configs name it.
     pub(super) node_id: u32,
-    /// When the last of them arrived, and how many were not covered by the rate then.
+    /// The time of the last throttled fetch, and the bytes that were in excess of the rate limit at that time.
     debt: (Micros, u64),
 }
 
 impl Throttle {
-    /// The limit for this replica in bytes per second. A replica in the ISR has none.
+    /// Returns the rate limit of broker `me` for this partition, in bytes per second. `None` if the replica is in the
+    /// ISR or is not configured as throttled.
     pub(super) fn rate(&self, partition: PartitionId, me: BrokerId, image: &MetadataImage) -> Option<u64> {
         if image.configs.all().is_empty() || image.partitions.get(&partition)?.isr.contains(&me) {
             return None;
@@ -33,7 +34,7 @@ impl Throttle {
         Some(rate.max(1))
     }
 
-    /// When to try again, if the broker is above that rate now.
+    /// Returns when to try fetching again, or `None` if the broker is within `rate` (bytes per second).
     pub(super) fn holds_until(&self, rate: u64, now: Micros) -> Option<Micros> {
         let until = self.debt.0 + self.debt.1.saturating_mul(1_000_000) / rate;
         (until > now).then(|| until.min(now + LOOK_AGAIN_US))

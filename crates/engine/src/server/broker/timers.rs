@@ -1,4 +1,4 @@
-//! Passes each timer to the part of the broker that has set it.
+//! Dispatches each timer to the part of the broker that set it.
 
 use super::Broker;
 use crate::base::BrokerId;

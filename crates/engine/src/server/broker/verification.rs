@@ -1,5 +1,6 @@
-//! Before the first write of a transaction to a partition, the leader asks the coordinator (KIP-890,
-//! `AddPartitionsToTxnManager`). Otherwise a late write could open a transaction that no coordinator would ever end.
+//! Transaction verification: before a transaction first writes to a partition, the leader checks with the transaction
+//! coordinator (KIP-890, `AddPartitionsToTxnManager`). Otherwise a late write could open a transaction that no
+//! coordinator would ever end.
 
 use super::Broker;
 use super::disk::Work;
@@ -14,11 +15,12 @@ const RETRY_US: Micros = 20_000;
 /// `add.partitions.to.txn.retry.backoff.max.ms`. After this time the client has to try again.
 const RETRIES_FOR_US: Micros = 100_000;
 
-/// For each partition of a write: the guard of its verification, if it needed one, or the reason to refuse it.
+/// One entry for each partition of a transactional write: its verification guard (`None` if it needed no verification),
+/// or the error to refuse it with.
 pub(super) type Guards = Vec<Result<Option<u64>, ErrorCode>>;
 
-/// A Produce or TxnOffsetCommit that waits for the coordinator. Its connection is muted, so there is one per
-/// connection.
+/// A Produce or TxnOffsetCommit request that waits for verification by the transaction coordinator. Its connection is
+/// muted, so there is at most one per connection.
 #[derive(Debug, Clone)]
 pub(super) struct Verifying {
     to: ReplyTo,
@@ -26,7 +28,7 @@ pub(super) struct Verifying {
     producer: Transactional,
     writes: Vec<(PartitionId, BatchSequence)>,
     guards: Guards,
-    /// The request to the coordinator; `None` during the backoff.
+    /// The correlation id of the request in flight to the coordinator; `None` during the backoff.
     pub(super) correlation: Option<u32>,
     pub(super) retry_at_us: Micros,
     since_us: Micros,
@@ -34,7 +36,8 @@ pub(super) struct Verifying {
 }
 
 impl Broker {
-    /// Handles a transactional write.
+    /// Handles a transactional Produce or TxnOffsetCommit: verifies it with the transaction coordinator if needed, then
+    /// writes it.
     pub(super) fn verify(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
         let (producer, writes) = match &body {
             RequestBody::Produce(request) if let Some(producer) = &request.transaction => {
@@ -105,8 +108,8 @@ impl Broker {
         self.peers.verifying.push(verifying);
     }
 
-    /// Handles the coordinator's answer. The client gets only errors that it knows for its own request
-    /// (`ReplicaManager.handleProduceAppend`).
+    /// Handles the transaction coordinator's response to a verification. Errors are translated into ones that the
+    /// client expects for its own request (`ReplicaManager.handleProduceAppend`).
     pub(super) fn on_verified(&mut self, mut verifying: Verifying, error: ErrorCode, ctx: &mut Ctx) {
         let bumps_epoch = verifying.producer.bumps_epoch;
         let error = match error {
@@ -149,7 +152,8 @@ impl Broker {
         self.answer(to, ResponseBody::TxnOffsetCommit(error), ctx);
     }
 
-    /// Checks a write again just before its append, because a marker may have come meanwhile.
+    /// Checks a verified write again just before the append, because a transaction marker may have arrived in the
+    /// meantime.
     pub(super) fn check_verified(
         &mut self,
         partition: PartitionId,

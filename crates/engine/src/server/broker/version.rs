@@ -6,23 +6,23 @@ use crate::wire::{FeatureLevels, KafkaVersion, REMOVED_TIMESTAMP_LIMIT};
 use std::sync::Arc;
 
 impl Broker {
-    /// The version of its process, or of its last one.
+    /// The Kafka version that the broker runs, or last ran.
     pub fn version(&self) -> KafkaVersion {
         self.config.version
     }
 
-    /// Replaces the binary. The process must not run.
+    /// Replaces the broker's binary with another version. The broker must be stopped.
     pub(crate) fn install(&mut self, version: KafkaVersion) {
         Arc::make_mut(&mut self.config).version = version;
     }
 
-    /// The finalized levels in its copy of the metadata log, which outlives the process.
+    /// The finalized feature levels in the broker's replica of the metadata log, which survives a restart.
     pub fn features(&self) -> FeatureLevels {
         self.features.unwrap_or(self.config.groups.formatted)
     }
 
-    /// The settings of a topic's logs as this version has them. 3.9 takes any timestamp from the future by default, and
-    /// follows a limit for both directions that 4.0 has removed (KIP-937, KIP-1030).
+    /// Returns a topic's log config with the defaults of the broker's version. By default 3.9 accepts any future
+    /// timestamp, and it honours a timestamp limit for both directions that 4.0 removed (KIP-937, KIP-1030).
     pub(super) fn with_own_defaults(&self, mut config: Arc<LogConfig>, topic: &str) -> Arc<LogConfig> {
         if self.version() == KafkaVersion::V3_9 {
             let own = |name| self.image.configs.get(&format!("topics/{topic}"), name);

@@ -16,10 +16,10 @@ impl Controller {
         }
     }
 
-    /// Adds or removes exactly this ACL. It is no error if that changes nothing.
+    /// Adds or removes exactly this ACL. Succeeds even if nothing changes.
     ///
     /// # Errors
-    /// `POLICY_VIOLATION` beyond [`Acl::MAX`].
+    /// `POLICY_VIOLATION` if there would be more than [`Acl::MAX`] ACLs.
     pub(super) fn alter_acl(&mut self, acl: &Acl, is_added: bool, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         if self.image.acls.contains(acl) == is_added {
             return Ok(());

@@ -1,5 +1,5 @@
-//! Duties of the active controller beside its responses: it checks the brokers' sessions, and looks periodically for
-//! partitions without a leader or with another one than the preferred.
+//! The periodic tasks of the active controller: it expires broker sessions, and looks for partitions that have no
+//! leader or are not led by their preferred replica.
 
 use super::Controller;
 use super::partitions::Occasion;
@@ -44,7 +44,7 @@ impl Controller {
         self.create_wanted(ctx);
     }
 
-    /// Drops everything that is not in the committed log.
+    /// Drops the broker sessions and the periodic tasks when the controller resigns.
     pub(super) fn on_resigned(&mut self, _ctx: &mut Ctx) {
         self.duties = Duties::default();
     }
@@ -78,9 +78,9 @@ impl Controller {
         self.await_session(ctx);
     }
 
-    /// Returns leaderships to preferred leaders that can lead again (`maybeBalancePartitionLeaders`). All at
-    /// once, whatever the imbalance is: Kafka moves up to a thousand per round and continues immediately,
-    /// with the same result.
+    /// Moves leadership back to the preferred replicas that can lead again (`maybeBalancePartitionLeaders`). All
+    /// partitions move at once, whatever the imbalance. Kafka moves up to a thousand per round and continues
+    /// immediately, with the same result.
     pub(super) fn on_leader_rebalance(&mut self, ctx: &mut Ctx) {
         if !self.duties.rebalance_alarm.rang(ctx.now()) {
             return;

@@ -10,7 +10,7 @@ use crate::wire::{AdminRequest, Feature, LogChange, MetadataRecord, PartitionSta
 use std::sync::Arc;
 
 impl Controller {
-    /// Executes the request, or records why it is refused.
+    /// Executes an admin request. If it is refused, records the error in the trace.
     pub(super) fn admin(&mut self, request: &AdminRequest, ctx: &mut Ctx) {
         if let Err(error) = self.try_admin(request, ctx) {
             ctx.record(Fact::AdminRefused { error });
@@ -134,14 +134,15 @@ impl Controller {
         Ok(())
     }
 
-    /// Whether there are replicas, each on another registered broker (`validateManualPartitionAssignment`).
+    /// Whether the replica list is not empty and names only registered brokers, each once
+    /// (`validateManualPartitionAssignment`).
     pub(super) fn is_valid_assignment(&self, replicas: &[BrokerId]) -> bool {
         let once = |broker: &BrokerId| replicas.iter().filter(|other| *other == broker).count() == 1;
         let exists = |broker: &BrokerId| self.image.brokers.contains_key(broker);
         !replicas.is_empty() && replicas.iter().all(|broker| once(broker) && exists(broker))
     }
 
-    /// Removes the replicas that a reassignment has added (`cancelPartitionReassignment`).
+    /// Cancels a reassignment, and removes the replicas that it added (`cancelPartitionReassignment`).
     fn cancel_reassignment(&mut self, partition: PartitionId, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let rules = self.election_rules(partition.topic, ctx);
         let before = self
@@ -223,8 +224,8 @@ impl Controller {
         Ok(())
     }
 
-    /// Sets a quota for every client-id (`ClientQuotaControlManager.alterClientQuotas`). A quota of 0 removes it, for
-    /// which Kafka has a separate record.
+    /// Sets the default quota for all client ids (`ClientQuotaControlManager.alterClientQuotas`). A quota of 0 removes
+    /// it; Kafka has a separate record for that.
     fn alter_client_quotas(&mut self, quota: QuotaType, bytes_per_s: u64, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::QuotaAltered { quota, bytes_per_s });
         self.write(MetadataRecord::ClientQuota { quota, bytes_per_s }, ctx.cause());

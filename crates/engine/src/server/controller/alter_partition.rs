@@ -12,7 +12,7 @@ use crate::wire::{
 };
 
 impl Controller {
-    /// Decides each partition's proposal.
+    /// Handles AlterPartition: accepts or rejects the proposed ISR of each partition.
     pub(super) fn alter_partition(&mut self, to: ReplyTo, request: &AlterPartitionRequest, ctx: &mut Ctx) {
         let error = self.check_broker_epoch(request.broker, request.broker_epoch);
         let mut partitions = Vec::new();
@@ -35,8 +35,8 @@ impl Controller {
             let isr = proposal.new_isr.iter().map(|(broker, _)| *broker).collect();
             let change = PartitionChange::new(before, rules).with_isr(isr, proposal.recovery);
             if let Some(changed) = change.build(|broker| self.is_active_broker(broker)) {
-                // The end of a reassignment may move the leadership away from the leader that proposed it. This is both
-                // a change and an error.
+                // Completing a reassignment may move the leadership away from the leader that proposed the ISR. The
+                // change is applied, and the leader still gets an error.
                 if matches!(changed.leadership, Leadership::Elected(leader, _) if leader != sender)
                     || changed.leadership == Leadership::Lost
                 {
@@ -50,7 +50,7 @@ impl Controller {
         self.altered(partition, error)
     }
 
-    /// The checks of `validateAlterPartitionData`, in the same order.
+    /// Validates a proposed ISR with the checks of `validateAlterPartitionData`, in the same order.
     fn check_proposal(&self, sender: BrokerId, proposal: &AlterPartition, ctx: &Ctx) -> ErrorCode {
         let Some(state) = self.image.partitions.get(&proposal.partition) else {
             return ErrorCode::UnknownTopicOrPartition;
@@ -100,7 +100,7 @@ impl Controller {
     }
 }
 
-/// Whether the ISR contains only replicas, each once, and the leader.
+/// Whether the proposed ISR contains the leader, only replicas of the partition, and no duplicates.
 fn is_valid_isr(state: &PartitionState, leader: BrokerId, proposal: &AlterPartition) -> bool {
     let isr = &proposal.new_isr;
     let once = |broker: &BrokerId| isr.iter().filter(|(other, _)| other == broker).count() == 1;
@@ -108,7 +108,8 @@ fn is_valid_isr(state: &PartitionState, leader: BrokerId, proposal: &AlterPartit
     members.all(|broker| state.replicas.contains(broker) && once(broker)) && isr.iter().any(|(b, _)| *b == leader)
 }
 
-/// A recovering leader must be alone in the ISR, and a recovered one cannot return to recovering (KIP-704).
+/// Whether the proposed leader recovery state is valid: a recovering leader must be alone in the ISR, and a recovered
+/// one cannot return to recovering (KIP-704).
 fn is_valid_recovery(state: &PartitionState, proposal: &AlterPartition) -> bool {
     match (state.recovery, proposal.recovery) {
         (LeaderRecovery::Recovered, LeaderRecovery::Recovering) => false,

@@ -15,7 +15,7 @@ use crate::wire::{
 enum BrokerControlState {
     Fenced,
     Unfenced,
-    /// The broker's leaderships move away, and other brokers have yet to apply that.
+    /// The broker is in controlled shutdown: its leaderships have moved, but the other brokers have yet to apply that.
     ShuttingDown,
     /// The broker may stop. It is fenced at the same time.
     ShutDownNow,
@@ -76,12 +76,12 @@ impl Controller {
         !stopped_in_order && sessions.is_valid(broker, existing.epoch, ctx.now(), timeout_us)
     }
 
-    /// Applies the end of a broker's previous process to its partitions.
+    /// Updates the partitions of a registering broker for the end of its previous incarnation.
     ///
     /// After an unclean shutdown the end of its log may be lost, so the broker leaves ISR and ELR (KIP-966,
     /// `handleBrokerUncleanShutdown`). A controller without ELR does not detect clean shutdowns
-    /// (`cleanShutdownDetectionEnabled`) and treats the broker as fenced. An unregistered broker has no earlier epoch
-    /// that could have ended cleanly.
+    /// (`cleanShutdownDetectionEnabled`) and treats the broker as fenced. A broker that was not registered has no
+    /// previous epoch, so its shutdown counts as unclean.
     fn end_last_incarnation(
         &mut self,
         broker: BrokerId,

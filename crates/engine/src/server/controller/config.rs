@@ -64,11 +64,11 @@ config! {
         /// makes it the value of the cluster when it is finalized. That beats the value in the files of the brokers.
         #[setting(2210, controller.min.insync.replicas, Systems, number(1, Limits::MAX_BROKERS as u64))]
         pub own_min_insync_replicas: u8 = 1,
-        /// The version of its binary. The world sets it.
+        /// The Kafka version of the controller's binary. Set by `World`.
         pub version: KafkaVersion = KafkaVersion::V4_4,
-        /// The levels of the new cluster. The world sets them.
+        /// The feature levels that the cluster was formatted with. Set by `World`.
         pub formatted: FeatureLevels = FeatureLevels::default(),
-        /// The brokers' settings for share groups, on which those of a group build. The world sets them.
+        /// The brokers' share group settings, which are the defaults for each group's own. Set by `World`.
         pub sharing: ShareConfig = ShareConfig::default(),
         /// `remote.log.storage.system.enable`.
         pub has_remote_store: bool = false,

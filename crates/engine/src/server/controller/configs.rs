@@ -10,11 +10,11 @@ use crate::wire::{ALL_BROKERS, ConfigEntry, KafkaVersion, MetadataRecord, REMOVE
 pub(super) const MINIMUM: &str = "min.insync.replicas";
 
 impl Controller {
-    /// Sets and deletes configs of one resource: all of them, or none (`incrementalAlterConfigs`).
+    /// Sets and deletes configs of one resource atomically (`incrementalAlterConfigs`).
     ///
     /// # Errors
-    /// `UNKNOWN_TOPIC_OR_PARTITION`, those of [`check_configs`], or
-    /// `POLICY_VIOLATION` beyond [`Configs::MAX`](crate::wire::Configs::MAX).
+    /// `UNKNOWN_TOPIC_OR_PARTITION`, the errors of [`check_configs`], or `POLICY_VIOLATION` if there would be more than
+    /// [`Configs::MAX`](crate::wire::Configs::MAX) configs.
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;
@@ -45,7 +45,8 @@ impl Controller {
         Ok(())
     }
 
-    /// Writes the simulated settings that follow from the texts.
+    /// Parses a topic's config entries into the typed settings that the simulation uses, and writes those to the
+    /// metadata log.
     fn configure_topic(&mut self, topic: TopicId, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let state = self
             .image
@@ -78,7 +79,7 @@ impl Controller {
     }
 }
 
-/// The value as a number of replicas, at least 1.
+/// Parses a config value as a replica count. Returns `None` if it is missing or not a positive number.
 fn copies(entry: &ConfigEntry) -> Option<u8> {
     let number: u64 = entry.value.as_deref()?.parse().ok().filter(|number| *number > 0)?;
     Some(u8::try_from(number).unwrap_or(u8::MAX))

@@ -1,4 +1,4 @@
-//! Raises and lowers the levels of features (`FeatureControlManager`).
+//! Upgrades and downgrades feature levels (`FeatureControlManager`).
 
 use super::Controller;
 use super::configs::MINIMUM;
@@ -11,27 +11,28 @@ use crate::wire::{
     UpgradeType,
 };
 
-/// The levels of `metadata.version` that change the records of the log, so that there is no way back. Those after 3.7
-/// are measured.
+/// The levels of `metadata.version` that change the metadata records, and so cannot be downgraded past. Those after 3.7
+/// were determined by measurement.
 const ONE_WAY: [u8; 5] = [IBP_3_7_IV2, IBP_4_0_IV1, IBP_4_3_IV0, IBP_4_4_IV1, IBP_4_4_IV2];
 
 impl Controller {
-    /// The finalized levels.
+    /// The finalized feature levels.
     pub fn features(&self) -> FeatureLevels {
         self.image.features.unwrap_or(self.config.formatted)
     }
 
-    /// The version of its process, or of its last one.
+    /// The Kafka version that the controller runs, or last ran.
     pub fn version(&self) -> KafkaVersion {
         self.config.version
     }
 
-    /// Replaces the binary. The process must not run.
+    /// Replaces the controller's binary with another version. The controller must be stopped.
     pub(crate) fn install(&mut self, version: KafkaVersion) {
         std::sync::Arc::make_mut(&mut self.config).version = version;
     }
 
-    /// Ends the process if its version cannot read its copy of the metadata log. Returns whether it has.
+    /// Exits the process if its Kafka version is too old for the feature levels in its metadata log. Returns whether it
+    /// exited.
     pub(super) fn ends_as_too_old(&self, ctx: &mut Ctx) -> bool {
         let levels = || {
             let written = self.quorum.entries().iter().rev().find_map(|entry| match entry.record {
@@ -43,8 +44,9 @@ impl Controller {
         self.version() != KafkaVersion::V4_4 && ctx.ends_as_too_old(self.version(), levels())
     }
 
-    /// The levels of an update that it refuses, in the order in which it checks them. A controller of 3.9 sets the
-    /// others. A later one sets none, and names only the first reason.
+    /// Returns the feature levels of an update that the controller refuses, with the reasons, in the order of checking.
+    /// A 3.9 controller still applies the other levels. A later version applies none, and reports only the first
+    /// reason.
     pub fn refused_features(&self, update: &FeatureUpdate) -> Vec<(Feature, u8, FeatureRefusal)> {
         let refusal = |feature| {
             let level = update.levels.iter().rfind(|(named, _)| *named == feature)?.1;
@@ -53,7 +55,8 @@ impl Controller {
         Feature::ALL.into_iter().filter_map(refusal).collect()
     }
 
-    /// `FeatureControlManager.updateFeature`. A broker counts while it is registered, even if it is shut down.
+    /// Checks whether a feature may be set to `level` (`FeatureControlManager.updateFeature`). Every registered broker
+    /// must support the level, even one that is shut down.
     fn check_level(&self, update: &FeatureUpdate, feature: Feature, level: u8) -> Result<(), FeatureRefusal> {
         let own = (NodeId::Controller(self.number), self.version());
         let brokers = self.image.brokers.iter();
@@ -86,10 +89,10 @@ impl Controller {
         }
     }
 
-    /// Sets the levels, in one record.
+    /// Sets the feature levels of an update, in one metadata record.
     ///
     /// # Errors
-    /// `INVALID_UPDATE_VERSION` if it refuses one: see [`Controller::refused_features`].
+    /// `INVALID_UPDATE_VERSION` if a level is refused: see [`Controller::refused_features`].
     pub(super) fn update_features(&mut self, update: &FeatureUpdate, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let (refused, before) = (self.refused_features(update), self.features());
         let mut levels = before;
@@ -121,9 +124,9 @@ impl Controller {
         refused.first().map_or(Ok(()), |_| Err(ErrorCode::InvalidUpdateVersion))
     }
 
-    /// With eligible leader replicas, `min.insync.replicas` is no longer a setting of a broker. The controller deletes
-    /// the values of single brokers. If the cluster has none, it writes that of its own file, which beats the files of
-    /// the brokers (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
+    /// Makes `min.insync.replicas` a cluster-level config, as eligible leader replicas require. Deletes the per-broker
+    /// values. If there is no cluster-level value, writes the one from the controller's own config file, which
+    /// overrides the brokers' files (`ConfigurationControlManager.maybeGenerateElrSafetyRecords`).
     fn take_over_minimum(&mut self, ctx: &mut Ctx) {
         let of_brokers = self.image.configs.all().iter().filter(|entry| {
             *entry.name == *MINIMUM && entry.resource.starts_with(ALL_BROKERS) && *entry.resource != *ALL_BROKERS

@@ -13,7 +13,7 @@ use crate::wire::{
 use std::sync::Arc;
 
 impl Controller {
-    /// Carries out a change, and responds once it is committed.
+    /// Executes a forwarded admin request, and responds once the change is committed.
     pub(super) fn on_envelope(&mut self, to: ReplyTo, envelope: &Envelope, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let result = if envelope.validate_only {
@@ -84,7 +84,7 @@ impl Controller {
         Ok(self.try_admin(&request, ctx)?)
     }
 
-    /// Creates the topic with its configs, or nothing (`ReplicationControlManager.createTopics`).
+    /// Creates a topic together with its configs, atomically (`ReplicationControlManager.createTopics`).
     fn create_for_client(&mut self, topic: &CreatableTopic, ctx: &mut Ctx) -> Result<(), AdminRefusal> {
         check_new_topic(&topic.name, &self.image)?;
         check_not_internal(&topic.name)?;
@@ -156,7 +156,8 @@ impl Controller {
         {
             match entries.iter().find(|entry| *entry.name == *MINIMUM) {
                 Some(entry) => check_minimum_with_elr(broker, entry.value.is_none())?,
-                // The cluster always has a minimum, even if no entry says so.
+                // The cluster always has a `min.insync.replicas`, even without an entry, so replacing all configs would
+                // delete it.
                 None if replaces_all && broker.is_empty() => check_minimum_with_elr(broker, true)?,
                 None => {}
             }
@@ -174,7 +175,8 @@ impl Controller {
         Ok(())
     }
 
-    /// The value after a change (`ConfigurationControlManager.incrementalAlterConfigResource`).
+    /// Returns a config's value after a change, or `None` if the change deletes it
+    /// (`ConfigurationControlManager.incrementalAlterConfigResource`).
     fn changed_value(
         &self,
         resource: &str,
@@ -206,7 +208,8 @@ impl Controller {
         Ok(Some(all.join(",").into()))
     }
 
-    /// The checks of [`Controller::alter_dynamic_configs`], with Kafka's message for a config of a topic.
+    /// Runs the checks of [`Controller::alter_dynamic_configs`], and reports an invalid topic config with Kafka's error
+    /// message.
     fn check_entries(&self, entries: &[ConfigEntry]) -> Result<(), AdminRefusal> {
         for entry in entries.iter().filter(|entry| entry.resource.starts_with("topics/")) {
             if let Some(Err(message)) = entry.value.as_ref().map(|value| check_topic_config(&entry.name, value)) {
@@ -231,7 +234,7 @@ impl Controller {
     fn check_registered<'a>(&self, mut brokers: impl Iterator<Item = &'a BrokerId>) -> Result<(), AdminRefusal> {
         match brokers.all(|broker| self.image.brokers.contains_key(broker)) {
             true => Ok(()),
-            // Only the gateway knows the number that a client has for it.
+            // The message cannot name the broker, because only the gateway knows the id that the client used.
             false => Err(AdminRefusal::of_unknown_broker("a broker")),
         }
     }
@@ -249,7 +252,7 @@ impl Controller {
     }
 }
 
-/// Checks that a reassignment, or its cancellation, keeps the number of replicas that a partition is to have (KIP-860).
+/// Checks that a reassignment, or its cancellation, does not change the partition's replication factor (KIP-860).
 fn check_same_factor(state: &PartitionState, wanted: Option<&[BrokerId]>) -> Result<(), AdminRefusal> {
     let now = state.replicas.len().saturating_sub(state.removing.len());
     let then = wanted.map_or(state.replicas.len().saturating_sub(state.adding.len()), <[_]>::len);
@@ -260,7 +263,8 @@ fn check_same_factor(state: &PartitionState, wanted: Option<&[BrokerId]>) -> Res
     Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message))
 }
 
-/// Kafka lets an administrator do this, and then loses its groups or transactions.
+/// Refuses to create, delete or expand an internal topic. Kafka lets an administrator do so, and then loses its groups
+/// or transactions.
 fn check_not_internal(topic: &str) -> Result<(), AdminRefusal> {
     if is_internal_topic(topic) {
         let message = format!("In Partitura, only the brokers create and change {topic}.");

@@ -1,4 +1,4 @@
-//! Java's random numbers, for choices of Kafka that depend on them.
+//! A port of Java's random number generator, for the decisions of Kafka that depend on it.
 
 const MULTIPLIER: u64 = 0x5_deec_e66d;
 const INCREMENT: u64 = 0xb;

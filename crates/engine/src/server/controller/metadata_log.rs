@@ -18,7 +18,7 @@ use crate::wire::{
 pub(super) struct Held {
     to: ReplyTo,
     body: ResponseBody,
-    /// Everything below this offset must be committed first.
+    /// The response is sent once the high watermark reaches this offset.
     after: Offset,
     cause: EventId,
 }
@@ -30,7 +30,7 @@ impl Held {
 }
 
 impl Controller {
-    /// Writes a record to the metadata log. Only the active controller does.
+    /// Appends a record to the metadata log and applies it. Does nothing unless this controller leads the quorum.
     pub(super) fn write(&mut self, record: MetadataRecord, cause: EventId) {
         debug_assert!(
             self.quorum.leads().is_some(),
@@ -62,7 +62,8 @@ impl Controller {
         });
     }
 
-    /// Reacts to changes in the quorum. Called after each input.
+    /// Becomes active or resigns as the quorum's leader changes, applies committed records, and sends the responses
+    /// that waited for them. Called after each input.
     pub(super) fn follow_quorum(&mut self, ctx: &mut Ctx) {
         let leads = self.quorum.leads();
         if self.active.is_some() && self.active != leads {
@@ -154,7 +155,7 @@ fn replay(image: &mut MetadataImage, entries: &[MetadataEntry], to: Offset) {
     }
 }
 
-/// The response of a controller that is not active; `None` for requests that are not for controllers.
+/// Builds the `NOT_CONTROLLER` response for an API, or `None` if controllers do not serve that API.
 pub(super) fn not_controller(api: Api) -> Option<ResponseBody> {
     let error = ErrorCode::NotController;
     let body = match api {

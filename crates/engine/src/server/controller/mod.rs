@@ -1,7 +1,7 @@
-//! The controllers: they hold the metadata log, register brokers, and decide about partitions.
+//! The KRaft controllers, which hold the metadata log, register brokers, and manage partitions.
 //!
 //! Controllers are voters of a [`crate::server::quorum`]. Its leader is the active controller, the only one that
-//! answers brokers and writes. The others apply committed records and are ready to take over.
+//! responds to brokers and writes records. The others apply committed records and are ready to take over.
 
 mod access;
 mod active;
@@ -41,7 +41,8 @@ pub struct Controller {
     quorum: Quorum,
     /// The quorum epoch in which this controller is active.
     active: Option<QuorumEpoch>,
-    /// All committed records applied; for the active controller, all written ones.
+    /// The cluster metadata, built from all committed records. On the active controller it also includes the
+    /// uncommitted ones.
     image: MetadataImage,
     /// Responses that wait for a commit, in the order of their offsets.
     held: Vec<Held>,
@@ -56,8 +57,8 @@ pub struct Controller {
 }
 
 impl Controller {
-    /// Controller `number` of `voters` in an empty cluster. It has its own generator for replica
-    /// placement, as in Kafka.
+    /// Creates controller `number` of a quorum of `voters`, in an empty cluster. As in Kafka, it has its own random
+    /// generator for replica placement.
     pub fn new(number: u8, voters: u8, config: Arc<ControllerConfig>, random: &mut Random) -> Self {
         let quorum_config = QuorumConfig {
             election_timeout_us: config.election_timeout_us,
@@ -199,7 +200,7 @@ impl Controller {
         self.duties = Duties::default();
     }
 
-    /// Changes the log, for tests of the invariants.
+    /// Corrupts the metadata log, to test that the invariant checks notice.
     #[doc(hidden)]
     pub fn corrupt_log(&mut self) {
         self.quorum.corrupt_log();
@@ -210,17 +211,18 @@ impl Controller {
         self.wanted.retain(|topic| *topic.name != *name);
     }
 
-    /// The other voters, if this one leads: number, end of the log, and time of the last fetch in µs.
+    /// Returns the other voters if this controller leads the quorum: for each its number, its log end offset, and the
+    /// time of its last fetch in µs.
     pub fn followers(&self) -> Vec<(u8, Option<Offset>, u64)> {
         self.quorum.followers()
     }
 
-    /// The number, from 1.
+    /// The controller's number in the quorum, starting at 1.
     pub fn number(&self) -> u8 {
         self.number
     }
 
-    /// The cluster metadata: committed, or for the active controller, written.
+    /// The committed cluster metadata. On the active controller it also includes uncommitted records.
     pub fn image(&self) -> &MetadataImage {
         &self.image
     }
@@ -235,12 +237,13 @@ impl Controller {
         self.quorum.epoch()
     }
 
-    /// Whether this is the active controller, as far as it knows. One that is cut off learns later that it is not.
+    /// Whether this controller believes that it is the active one. A partitioned controller finds out only later that
+    /// it is not.
     pub fn is_active(&self) -> bool {
         self.active.is_some()
     }
 
-    /// End of the metadata log.
+    /// The end offset of the metadata log.
     pub fn log_end(&self) -> Offset {
         self.quorum.log_end()
     }
@@ -250,7 +253,7 @@ impl Controller {
         self.quorum.high_watermark()
     }
 
-    /// The controller's copy of the metadata log.
+    /// The controller's replica of the metadata log.
     pub fn metadata_log(&self) -> &[MetadataEntry] {
         self.quorum.entries()
     }

@@ -1,7 +1,7 @@
 //! Changes of a partition's state: leader, ISR and ELR (`PartitionChangeBuilder`).
 //!
-//! Pure: a state and a request go in, the next state comes out. The controller and the replayed vectors
-//! use the same code.
+//! The code is pure: it computes the next state from a state and a request. The controller and the tests that replay
+//! Kafka's test vectors both use it.
 
 use crate::base::BrokerId;
 use crate::node::Bug;
@@ -18,44 +18,43 @@ pub struct ElectionRules {
     pub elr: bool,
     /// `unclean.leader.election.enable`.
     pub unclean: bool,
-    /// The built-in mistake, if any.
+    /// The deliberately injected bug, if any.
     pub bug: Option<Bug>,
 }
 
 /// Which replicas an election may consider (`PartitionChangeBuilder.Election`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ElectionScope {
-    /// The ISR, or the ELR while the ISR is empty.
+    /// The leader comes from the ISR, or from the ELR while the ISR is empty.
     Online,
     /// Like `Online`, but the preferred leader comes before the current one.
     Preferred,
-    /// Like `Online`, or else any active replica.
+    /// Like `Online`, but falls back to any active replica.
     Unclean,
 }
 
-/// Effect of a change on the leadership.
+/// The effect of a partition change on the partition's leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Leadership {
-    /// Unchanged.
+    /// The leader and the leader epoch are unchanged.
     Kept,
-    /// The same leader in a new epoch, which tells replicas removed by a reassignment.
+    /// The leader stays but gets a new epoch, which notifies the replicas that a reassignment removed.
     Renewed,
-    /// A new leader.
+    /// A new leader was elected.
     Elected(BrokerId, Election),
-    /// No leader any more.
+    /// The partition no longer has a leader.
     Lost,
 }
 
 /// The next state of a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct NextPartitionState {
-    /// The new state.
     pub state: PartitionState,
-    /// Effect on the leadership.
     pub leadership: Leadership,
 }
 
-/// A change in preparation. [`PartitionChange::build`] computes the next state.
+/// A builder for a change of a partition's state. [`PartitionChange::build`] computes the next state.
 #[derive(Debug, Clone)]
 pub struct PartitionChange<'a> {
     pub(super) before: &'a PartitionState,
@@ -73,12 +72,12 @@ pub struct PartitionChange<'a> {
 struct Elected {
     leader: Option<BrokerId>,
     how: Election,
-    /// The ISR is lost: it consists of the new leader alone.
+    /// Whether the election is unclean, which resets the ISR to the new leader alone.
     unclean: bool,
 }
 
 impl<'a> PartitionChange<'a> {
-    /// A change that only checks whether the leader may still lead.
+    /// Starts an empty change. Built as it is, it only checks whether the partition needs a new leader.
     pub fn new(before: &'a PartitionState, rules: ElectionRules) -> Self {
         Self {
             before,
@@ -126,7 +125,7 @@ impl<'a> PartitionChange<'a> {
         self
     }
 
-    /// Prefers the preferred leader. Never unclean.
+    /// Requests a preferred leader election, without falling back to an unclean one.
     #[must_use]
     pub fn preferred(mut self) -> Self {
         self.scope = ElectionScope::Preferred;
@@ -173,6 +172,7 @@ impl<'a> PartitionChange<'a> {
         if lost_isr.is_some() || !self.rules.elr {
             self.elr.clear();
         }
+        // Without ELR, the ISR never becomes empty: it has to remember which replica may lead again without loss.
         let keeps_isr = self.isr.is_empty() && !self.rules.elr;
         let isr = lost_isr.unwrap_or(if keeps_isr { self.before.isr.to_vec() } else { self.isr });
 
@@ -214,8 +214,8 @@ impl<'a> PartitionChange<'a> {
         })
     }
 
-    /// Moves replicas that leave an ISR below `min.insync.replicas` to the ELR. The high watermark stands still there,
-    /// so they have all committed records (KIP-966, `maybePopulateTargetElr`).
+    /// Moves replicas that leave the ISR to the ELR, if the ISR is below `min.insync.replicas`. The high watermark
+    /// cannot advance then, so they have all committed records (KIP-966, `maybePopulateTargetElr`).
     fn keep_eligible(&mut self) {
         if !self.rules.elr {
             return;
@@ -235,7 +235,7 @@ impl<'a> PartitionChange<'a> {
         let stays = |member: &BrokerId| self.replicas.contains(member) && !self.isr.contains(member);
         self.elr
             .retain(|member| stays(member) && self.unclean_shutdown != Some(*member));
-        // Kafka keeps them in a hash set of integers, which iterates small numbers in ascending order.
+        // Kafka keeps the ELR in a hash set of integers, which iterates small numbers in ascending order.
         sort(&mut self.elr);
     }
 
@@ -336,7 +336,8 @@ impl PartitionChange<'_> {
         (!self.isr.is_empty()).then(|| self.clean())
     }
 
-    /// Removes the old replicas once all others are in sync (`maybeCompleteReassignment`).
+    /// Completes a reassignment by removing the old replicas, once all target replicas are in sync
+    /// (`maybeCompleteReassignment`).
     pub(super) fn complete_reassignment(&mut self) {
         if self.adding.is_empty() && self.removing.is_empty() {
             return;

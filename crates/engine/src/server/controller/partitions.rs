@@ -7,7 +7,7 @@ use crate::node::{Bug, Ctx};
 use crate::trace::Fact;
 use crate::wire::{BrokerState, MetadataRecord, PartitionState, effective_min_isr};
 
-/// Why partitions change.
+/// The reason for a change of partitions, which decides what happens to the ISR and which election is held.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Occasion {
     /// More replicas may lead now, or settings have changed.
@@ -33,7 +33,7 @@ impl Occasion {
         }
     }
 
-    /// The broker that may not lead, although the image may still show it as active.
+    /// The broker that must not be elected, although the metadata image may still show it as active.
     fn loses(self) -> Option<BrokerId> {
         match self {
             Occasion::Leaves(broker) | Occasion::UncleanShutdown(broker) => Some(broker),
@@ -101,7 +101,7 @@ impl Controller {
         self.change_partitions(in_sync, Occasion::Leaves(broker), ctx);
     }
 
-    /// Records the effects of a change and writes the new state.
+    /// Writes a partition's new state to the metadata log, and records its effects in the trace.
     pub(super) fn commit_change(&mut self, partition: PartitionId, changed: NextPartitionState, ctx: &mut Ctx) {
         let NextPartitionState { state, leadership } = changed;
         let mut because = ctx.cause();

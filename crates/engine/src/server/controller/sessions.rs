@@ -4,7 +4,7 @@
 
 use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset, ShortMap};
 
-/// A broker's session.
+/// A broker's heartbeat session at the active controller.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Session {
     /// The broker epoch that the session belongs to.
@@ -55,7 +55,7 @@ impl Sessions {
         session.is_some_and(|session| now < session.heard_us + timeout_us)
     }
 
-    /// Removes an expired session, that with the oldest heartbeat first.
+    /// Removes and returns the session with the oldest heartbeat, if that session has expired.
     pub(super) fn take_expired(&mut self, now: Micros, timeout_us: Micros) -> Option<(BrokerId, Session)> {
         let (broker, session) = self.of.iter().min_by_key(|(_, session)| session.heard_us)?;
         let (broker, session) = (*broker, *session);
@@ -66,7 +66,7 @@ impl Sessions {
         Some((broker, session))
     }
 
-    /// When the next session expires.
+    /// Returns when the next session expires, or `None` if there are no sessions.
     pub(super) fn next_expiry(&self, timeout_us: Micros) -> Option<Micros> {
         self.of.values().map(|session| session.heard_us + timeout_us).min()
     }

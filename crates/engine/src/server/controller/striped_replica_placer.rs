@@ -1,8 +1,8 @@
 //! Replica placement for new partitions (`StripedReplicaPlacer`).
 //!
-//! Racks take turns, and each partition starts with the next rack. Brokers within a rack take turns in the same way. A
-//! fenced broker never leads, and is used only if its rack has no other broker left. The spread over racks has
-//! priority: a rack with one broker gets as many replicas as a rack with ten.
+//! Racks are used round-robin, and each partition starts with the next rack. The brokers within a rack rotate in the
+//! same way. A fenced broker never leads, and is used only if its rack has no other broker left. The spread over racks
+//! has priority: a rack with one broker gets as many replicas as a rack with ten.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -112,9 +112,10 @@ pub fn place_with_rack_order(
         .collect())
 }
 
-/// The order in which Kafka's racks draw random numbers: that of a `java.util.HashMap` with rack names as keys.
+/// Returns the order in which racks draw random numbers in Kafka: the iteration order of a `java.util.HashMap` keyed by
+/// rack name.
 ///
-/// Sorted by bucket, then by first appearance. (Java turns a bucket with more than eight racks into a tree,
+/// Racks are sorted by bucket, then by first appearance. (Java turns a bucket with more than eight racks into a tree,
 /// which is not reproduced.)
 pub fn rack_order(brokers: &[UsableBroker]) -> Vec<Option<&str>> {
     let mut racks = distinct_racks(&[], brokers);
@@ -144,13 +145,14 @@ fn distinct_racks<'a>(first: &[Option<&'a str>], brokers: &'a [UsableBroker]) ->
     racks
 }
 
-/// Brokers without a rack first, then by UTF-16 code units, as in Java (`OptionalStringComparator`).
+/// Compares rack names as Java does: no rack comes first, then names by UTF-16 code units (`OptionalStringComparator`).
 fn compare_names(a: Option<&str>, b: Option<&str>) -> Ordering {
     let units = |name: Option<&'_ str>| name.unwrap_or_default().encode_utf16().collect::<Vec<_>>();
     a.is_some().cmp(&b.is_some()).then_with(|| units(a).cmp(&units(b)))
 }
 
-/// A list of brokers that take turns. Each round (`epoch`) uses every broker once and starts one further than the last.
+/// A round-robin list of brokers. Each round (`epoch`) uses every broker once, and starts one broker further than the
+/// last round.
 #[derive(Default)]
 struct BrokerList {
     brokers: Vec<u32>,
@@ -194,9 +196,9 @@ impl Rack {
 }
 
 struct RackList {
-    /// In the order in which they draw random numbers.
+    /// The racks, in the order in which they draw random numbers.
     racks: Vec<Rack>,
-    /// Indexes of `racks` in the order of their turns: by name until the first shuffle.
+    /// Indexes into `racks` in round-robin order, which is by name until the first shuffle.
     turns: Vec<usize>,
     unfenced_brokers: usize,
     epoch: u32,
@@ -261,7 +263,7 @@ impl RackList {
             leader_rack = (leader_rack + 1) % self.turns.len();
         }
 
-        // Followers start at the offset again, not after the leader's rack. That rack only misses its first turn.
+        // The followers start at `offset` again, not after the leader's rack. The leader's rack is skipped only once.
         let mut rack = self.offset;
         let mut missed_turn = false;
         while replicas.len() < replication_factor {

@@ -8,7 +8,7 @@ use crate::node::{ControllerTimer, Ctx, NewTopic};
 use crate::trace::{Election, Fact};
 use crate::wire::{MetadataRecord, PartitionState};
 
-/// Delay between the cluster being ready and the administrator's request.
+/// The time that the simulated administrator takes to create a topic once the cluster is ready.
 const ADMINISTRATOR_US: Micros = 30_000;
 
 impl Controller {
@@ -20,15 +20,15 @@ impl Controller {
         }
     }
 
-    /// Creates the topics that are due.
+    /// Creates the pending topics for which enough brokers are active, when the administrator's delay has passed.
     pub(super) fn on_administrator(&mut self, ctx: &mut Ctx) {
         for topic in self.ready_topics() {
             self.create_topic(&topic, ctx);
         }
     }
 
-    /// The topics to create now. They stay in the list afterwards, because a change of leadership
-    /// may undo their creation.
+    /// Returns the pending topics that do not exist yet and for which enough brokers are active. They stay pending
+    /// afterwards, because a controller failover may undo their creation.
     fn ready_topics(&self) -> Vec<NewTopic> {
         let active = self.image.brokers.values().filter(|broker| broker.is_active()).count();
         let is_ready =
@@ -36,7 +36,8 @@ impl Controller {
         self.wanted.iter().filter(is_ready).cloned().collect()
     }
 
-    /// Writes the topic, its settings and all of its partitions to the metadata log, or nothing.
+    /// Creates a topic atomically: writes the topic, its settings and all its partitions to the metadata log. On an
+    /// error nothing is written.
     pub(super) fn create_topic(&mut self, new: &NewTopic, ctx: &mut Ctx) -> ErrorCode {
         let NewTopic {
             ref name,
@@ -114,7 +115,8 @@ impl Controller {
         Ok(())
     }
 
-    /// The replicas of new partitions: those of the administrator, if there are any. Each needs an active broker.
+    /// Returns the replicas of new partitions: the manual assignment if there is one, otherwise an automatic placement.
+    /// Each partition needs an active broker.
     fn assign(
         &mut self,
         partitions: u16,
@@ -136,7 +138,8 @@ impl Controller {
             .collect())
     }
 
-    /// Brokers in a controlled shutdown get no replicas (`usableBrokers`).
+    /// Places the replicas of new partitions automatically. Brokers in a controlled shutdown get none
+    /// (`usableBrokers`).
     fn place_replicas(&mut self, partitions: u32, replication_factor: usize) -> Result<Vec<Vec<u32>>, PlacementError> {
         let known = self.image.brokers.iter();
         let stays = known.filter(|(_, state)| state.fenced || !state.in_controlled_shutdown);
@@ -178,7 +181,7 @@ impl Controller {
         }
     }
 
-    /// The initial state: all active replicas are in sync, and the first of them leads.
+    /// Builds the initial state of a partition: all active replicas are in the ISR, and the first of them leads.
     fn first_state(&self, replicas: &[u32]) -> PartitionState {
         let replicas: Vec<BrokerId> = replicas
             .iter()

@@ -56,7 +56,7 @@ config! {
         pub offsets_retention_check_interval_us: Micros = 600_000_000,
         /// The settings of the transaction coordinator, which shares its runtime.
         pub transactions: TransactionConfig = TransactionConfig::default(),
-        /// The levels of the new cluster. The world sets them.
+        /// The feature levels that the cluster was formatted with. Set by `World`.
         pub formatted: FeatureLevels = FeatureLevels::default(),
     }
 }

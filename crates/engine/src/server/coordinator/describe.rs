@@ -6,7 +6,7 @@ use crate::base::{Assignment, CONSUMER_PROTOCOL_TYPE, ErrorCode, Subscription};
 use crate::wire::{GroupDescription, MemberDescription};
 
 impl Group {
-    /// The group and its members, as an administrator sees them.
+    /// Describes the group and its members for an administrator.
     pub fn describe(&self) -> GroupDescription {
         let classic = |member: &Member| MemberDescription {
             member: member.id.clone(),
@@ -41,7 +41,8 @@ impl Group {
         }
     }
 
-    /// Checks the member that an OffsetFetch names (`ConsumerGroup.validateOffsetFetch`). Only real clients name one.
+    /// Checks the member id and epoch of an OffsetFetch (`ConsumerGroup.validateOffsetFetch`). Only real clients send
+    /// them.
     pub fn check_fetching_member(&self, member: &str, epoch: i32) -> ErrorCode {
         let Some(group) = &self.consumer_protocol else {
             return ErrorCode::None;
@@ -53,7 +54,8 @@ impl Group {
         }
     }
 
-    /// Whether a member of this generation names another protocol than the group has (`validateSyncGroup`, KIP-559).
+    /// Whether a member of the current generation names a protocol type or name that differs from the group's
+    /// (`validateSyncGroup`, KIP-559).
     pub fn has_other_protocol(&self, member: &str, generation: u32, protocol_type: &str, name: &str) -> bool {
         let is_current = generation == self.generation && self.members.iter().any(|own| *own.id == *member);
         is_current && (*self.protocol_type != *protocol_type || self.protocol.as_deref() != Some(name))

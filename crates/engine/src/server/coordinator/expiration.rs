@@ -8,8 +8,9 @@ use crate::log::CoordinatorRecord;
 use crate::trace::{Fact, GroupStateName};
 
 impl Group {
-    /// Writes tombstones for the expired offsets of a group without members. The time counts from the commit, or from
-    /// when the last member of a classic group left. So a consumer that uses `assign()` loses its offset while it runs.
+    /// Writes tombstones for the expired offsets of a group without members. Retention counts from the commit, or from
+    /// when the last member of a classic group left, whichever is later. So a consumer that uses `assign()` can lose
+    /// its offset while it runs.
     pub(super) fn expire_offsets(&mut self, turn: &mut Turn) {
         let retention_us = u64::from(turn.config.offsets_retention_minutes) * 60_000_000;
         let Some(until_us) = turn.ctx.now().checked_sub(retention_us) else {

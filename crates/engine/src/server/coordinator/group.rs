@@ -13,7 +13,7 @@ use crate::trace::{Fact, GroupStateName};
 use crate::wire::{GroupProtocol, JoinedMember};
 use std::sync::Arc;
 
-/// A group of either protocol.
+/// A group at its coordinator, using either the classic or the consumer group protocol (KIP-848).
 #[derive(Debug, Clone)]
 pub struct Group {
     pub(super) id: GroupId,
@@ -22,33 +22,33 @@ pub struct Group {
     pub(super) partition: PartitionId,
     pub(super) state: GroupStateName,
     pub(super) previous_state: GroupStateName,
-    /// The event of the last state change: the cause of heartbeat errors that follow from it.
+    /// The trace event of the last state change, which is the cause of the heartbeat errors that follow from it.
     pub(super) state_event: EventId,
     pub(super) generation: u32,
-    /// The protocol type of its last members; empty before the first.
+    /// The protocol type of the current or most recent members; empty until a member has joined.
     pub(super) protocol_type: Arc<str>,
     /// The assignor of this generation; `None` without members.
     pub(super) protocol: Option<Arc<str>>,
-    /// Number of the member that computes the assignment.
+    /// The `number` of the group leader, the member that computes the assignment.
     pub(super) leader: Option<u32>,
-    /// In joining order. Bounded by `group.max.size`.
+    /// The classic members, in joining order. Bounded by `group.max.size`.
     pub(super) members: Vec<Member>,
     /// Assigned member ids that no JoinGroup has used yet. Bounded by `group.max.size`.
     pub(super) pending: Vec<PendingMember>,
     pub(super) join_phase: Option<JoinPhase>,
     /// Counts join phases, so that a timer of an earlier phase is recognized.
     pub(super) rounds: u32,
-    /// A member joined during the initial rebalance delay.
+    /// Whether a member joined during the initial rebalance delay.
     pub(super) new_member_added: bool,
-    /// The SyncGroup of a replaced member id is still expected.
+    /// Whether the group still expects a SyncGroup from the old member id of a replaced static member.
     pub(super) lost_sync: bool,
-    /// Counts members and pending ids.
+    /// The last `number` given to a member or to a pending member id.
     pub(super) last_member: u32,
-    /// The next offset to read, by partition.
+    /// The committed offsets, by partition. Each is the next offset to read.
     pub(super) offsets: ShortMap<PartitionId, OffsetAndMetadata>,
-    /// Offsets of transactions that have not ended, in the order of the log.
+    /// The offsets committed in transactions that have not ended yet, in log order.
     pub(super) pending_offsets: Vec<super::pending_offsets::PendingOffset>,
-    /// The time of each commit.
+    /// The time of the last offset commit, by partition.
     pub(super) committed_at: ShortMap<PartitionId, Micros>,
     /// When the state of a classic group last changed.
     pub(super) state_since_us: Micros,
@@ -73,9 +73,9 @@ pub(super) struct Member {
     pub(super) join: Option<ReplyTo>,
     /// The pending SyncGroup, until the leader's assignment is stored.
     pub(super) sync: Option<ReplyTo>,
-    /// In its first join phase.
+    /// Whether the member is in its first join phase.
     pub(super) is_new: bool,
-    /// Has joined this generation, but not sent its SyncGroup yet.
+    /// Whether the member has joined this generation but has not sent its SyncGroup yet.
     pub(super) owes_sync: bool,
     pub(super) session: Session,
 }
@@ -135,7 +135,7 @@ impl Group {
             .map_or(self.generation, |consumer_protocol| consumer_protocol.epoch())
     }
 
-    /// Whether it uses the consumer group protocol (KIP-848).
+    /// Whether the group uses the consumer group protocol (KIP-848).
     pub fn uses_consumer_protocol(&self) -> bool {
         self.consumer_protocol.is_some()
     }
@@ -154,8 +154,9 @@ impl Group {
         self.leader().map(|member| member.node)
     }
 
-    /// From the coordinator's last sign of life of a member to the end of its session; `None` if the node is no member.
-    /// A node that has started again can be a member twice, and then the older session counts.
+    /// Returns the session of the member on `node`, from its last renewal to its deadline, or `None` if the node is not
+    /// a member. A restarted node can be a member twice. Then the first match is returned, which in a classic group is
+    /// the older session.
     pub fn session_of(&self, node: NodeId) -> Option<std::ops::Range<Micros>> {
         let classic = self.members.iter().map(|member| (member.node, &member.session));
         let consumer_protocol = self.consumer_protocol.iter().flat_map(|group| group.members());
@@ -172,12 +173,12 @@ impl Group {
         }
     }
 
-    /// The epoch of the target assignment, with the consumer group protocol.
+    /// The epoch of the target assignment; `None` for a classic group.
     pub fn assignment_epoch(&self) -> Option<i32> {
         self.consumer_protocol.as_ref().map(|group| group.assignment_epoch)
     }
 
-    /// A member's epoch and its target assignment, with the consumer group protocol.
+    /// Returns a member's epoch and target assignment, or `None` for a classic group or an unknown member.
     pub fn target_of(&self, id: &MemberId) -> Option<(i32, &[PartitionId])> {
         let member = self
             .consumer_protocol
@@ -224,7 +225,7 @@ impl Group {
             .map(|(partition, committed)| (*partition, committed.offset))
     }
 
-    /// Changes the state. The change becomes the cause of later events in this turn.
+    /// Changes the group's state. The change becomes the cause of the later trace events of this input.
     pub(super) fn transition(&mut self, to: GroupStateName, turn: &mut Turn) {
         debug_assert!(
             may_follow(self.state, to),
@@ -285,7 +286,7 @@ impl Group {
         true
     }
 
-    /// Removes failed members and records it.
+    /// Removes the members that match `failed`, and records each removal in the trace.
     pub(super) fn remove_failed(&mut self, failed: impl Fn(&Member) -> bool, turn: &mut Turn) {
         let numbers: Vec<u32> = self
             .members

@@ -12,19 +12,20 @@ use crate::node::{Bug, CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
 
-/// The most groups. A join to a further one fails with `COORDINATOR_NOT_AVAILABLE`. Kafka has no limit.
+/// The maximum number of groups at a coordinator. A join that would create another fails with
+/// `COORDINATOR_NOT_AVAILABLE`. Kafka has no limit.
 pub(super) const MAX_GROUPS: usize = 1_000;
 
 /// The groups of a coordinator.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct GroupShard {
     pub(super) all: Vec<Group>,
-    /// Counts groups. Numbers are not reused, so timers of a dropped group are recognized.
+    /// The last `number` given to a group. Numbers are not reused, so the timers of a dropped group can be recognized.
     last_group: u32,
-    /// Partition counts, as the broker knows them.
+    /// The partition count of each topic, from the broker's metadata.
     topics: Topics,
-    /// Commits that timed out. They are in the log, so they count once they are committed, however late. Bounded: a
-    /// group has one offset for each partition here.
+    /// The offset commits that timed out. Their records are in the log, so they still take effect once the high
+    /// watermark passes them. Bounded: at most one offset per group and partition.
     late: Vec<Write>,
 }
 
@@ -46,7 +47,8 @@ impl Shard for GroupShard {
 
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
         let Some((id, creates)) = group_of(&body) else { return };
-        // Only offsets can have an empty group id, for the sake of old clients (`GroupCoordinatorService`).
+        // A group id may be empty only to commit or fetch offsets, or to describe or delete the group. Old clients rely
+        // on this (`GroupCoordinatorService`).
         let may_be_empty = matches!(
             body,
             RequestBody::OffsetCommit(_)
@@ -136,7 +138,7 @@ impl Shard for GroupShard {
         turn.ctx.set_cause(cause);
     }
 
-    /// `GroupMetadataManager.onUnloaded`.
+    /// Drops the groups of a partition, and fails their pending requests (`GroupMetadataManager.onUnloaded`).
     fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
         let late = self.late.extract_if(.., |write| write.partition == partition).count();
         let is_own = |write: &Write| !matches!(write.then, Stored::Transaction { .. });
@@ -158,7 +160,7 @@ impl Shard for GroupShard {
                 group.offsets_stored(offsets_of(&late), turn);
             }
         }
-        // A failed append returns to the last written state. A timeout does not, because the records are in the log.
+        // A failed append is rolled back. A timed-out one is not, because its records are in the log.
         let is_undone = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
         match (&write.then, numbered(&mut self.all, write.writer)) {
             (
@@ -174,7 +176,8 @@ impl Shard for GroupShard {
             (Stored::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
             (Stored::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
             (Stored::Consumer { before, revision }, Some(group)) if is_undone => group.undo(before, *revision, turn),
-            // Only an append that is refused at once fails like this, so these are the last ones.
+            // Only an append that is refused immediately fails this way, so its pending offsets are the last in the
+            // list.
             (Stored::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
                 group
                     .pending_offsets
@@ -192,7 +195,7 @@ impl Shard for GroupShard {
 }
 
 impl GroupShard {
-    /// Notes a marker in a partition that this broker leads.
+    /// Notifies the groups of a partition that a transaction marker was appended to it.
     pub(crate) fn on_marker_appended(&mut self, partition: PartitionId, marker: Marker) {
         let groups = self.all.iter_mut().filter(|group| group.partition == partition);
         groups.for_each(|group| group.on_marker_appended(marker));
@@ -216,7 +219,8 @@ impl GroupShard {
         }
     }
 
-    /// Keeps a commit that has timed out. It replaces the group's earlier late offsets of the same partitions.
+    /// Remembers an offset commit that timed out, because it may still take effect. It replaces the group's earlier
+    /// timed-out offsets for the same partitions.
     fn keep_late(&mut self, write: &Write) {
         self.late.retain_mut(|earlier| match &mut earlier.then {
             Stored::Offsets(offsets) if earlier.writer == write.writer => {
@@ -259,14 +263,14 @@ impl GroupShard {
         }
     }
 
-    /// Assigns these partitions to every member of every classic group, for tests of the invariants.
+    /// Assigns these partitions to every member of every classic group, to test that the invariant checks notice.
     pub(crate) fn corrupt_assignments(&mut self, partitions: &[PartitionId]) {
         for member in self.all.iter_mut().flat_map(|group| &mut group.members) {
             member.assignment.partitions = partitions.into();
         }
     }
 
-    /// Sets a committed offset, for tests of the invariants. Returns whether the group exists.
+    /// Overwrites a committed offset, to test that the invariant checks notice. Returns whether the group exists.
     pub(crate) fn corrupt_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
         let group = self.all.iter_mut().find(|group| group.id() == id);
         group.is_some_and(|group| {

@@ -1,4 +1,4 @@
-//! JoinGroup: entering the next generation.
+//! JoinGroup handling in the classic protocol: how a member enters the next generation.
 
 use super::group::{Group, Member, PendingMember};
 use super::runtime::Turn;
@@ -9,7 +9,7 @@ use crate::trace::GroupStateName;
 use crate::wire::{Api, JoinGroupRequest, JoinGroupResponse, ResponseBody};
 
 impl Group {
-    /// `GroupMetadataManager.classicGroupJoinToClassicGroup`.
+    /// Handles a JoinGroup request (`GroupMetadataManager.classicGroupJoinToClassicGroup`).
     pub(super) fn join(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
         let allowed = turn.config.min_session_timeout_us..=turn.config.max_session_timeout_us;
         let is_dynamic = request.instance.is_none();
@@ -51,8 +51,9 @@ impl Group {
         }
     }
 
-    /// A dynamic member gets an id and must join again with it. A static member is accepted at once, because a retry is
-    /// recognized by its instance id. So is an old client, which does not know the second step.
+    /// Handles a JoinGroup without a member id. A dynamic member gets an id and must join again with it. A static
+    /// member is accepted at once, because its instance id identifies a retry. So is an old client, which does not know
+    /// the second step.
     fn join_without_id(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
         if request.instance.is_none() && request.requires_known_member_id {
             return self.hand_out_id(reply_to, &request, turn);
@@ -73,14 +74,14 @@ impl Group {
         self.add_joining(reply_to, request, new, turn);
     }
 
-    /// Index of the pending id that the request uses. Only dynamic members get pending ids.
+    /// Returns the index in `pending` of the member id that the request uses. Only dynamic members get pending ids.
     fn pending_with(&self, request: &JoinGroupRequest) -> Option<usize> {
         let used = |pending: &PendingMember| pending.id == request.member && request.instance.is_none();
         self.pending.iter().position(used)
     }
 
-    /// Whether the group has room (`acceptJoiningMember`). During a join phase only members that have joined count, so
-    /// a group that is too large shrinks by the members that rejoin last.
+    /// Whether the group has capacity for a joining member (`acceptJoiningMember`). During a join phase only members
+    /// that have joined count, so a group that is too large drops the members that rejoin last.
     fn accepts(&mut self, id: &MemberId, is_dynamic: bool, max_size: u32) -> bool {
         let max_size = max_size as usize;
         if id.is_empty() && is_dynamic && self.pending.len() >= max_size {
@@ -115,7 +116,8 @@ impl Group {
         turn.reply(reply_to, ResponseBody::join_error(ErrorCode::MemberIdRequired, id));
     }
 
-    /// `addMemberThenRebalanceOrCompleteJoin`.
+    /// Adds a new member, then starts a rebalance or tries to complete the join phase
+    /// (`addMemberThenRebalanceOrCompleteJoin`).
     fn add_joining(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, pending: PendingMember, turn: &mut Turn) {
         if self.state == GroupStateName::PreparingRebalance && self.previous_state == GroupStateName::Empty {
             self.new_member_added = true;
@@ -202,7 +204,7 @@ pub(super) fn member_id(request: &JoinGroupRequest, random: &mut Random) -> Memb
     format!("{process}-{}", uuid(random)).into()
 }
 
-/// A random UUID like those of `java.util.UUID.randomUUID`: version 4, variant 2.
+/// Generates a random UUID like those of `java.util.UUID.randomUUID`: version 4, variant 2.
 fn uuid(random: &mut Random) -> String {
     let high = random.bits() & !0xf000 | 0x4000;
     let low = random.bits() & (u64::MAX >> 2) | 1 << 63;

@@ -12,7 +12,7 @@ use crate::trace::GroupStateName;
 use crate::wire::{GroupProtocol, ResponseBody};
 use std::sync::Arc;
 
-/// A group as its log describes it. Later records override earlier ones.
+/// The state of a group as replayed from `__consumer_offsets`. Later records override earlier ones.
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
@@ -29,7 +29,8 @@ impl Found<'_> {
             || !self.pending_offsets.is_empty()
     }
 
-    /// Applies an offset. Pending ones before it can no longer count.
+    /// Applies a committed offset. It supersedes earlier transactional offsets of that partition that are still
+    /// pending.
     fn commit(&mut self, partition: PartitionId, offset: OffsetAndMetadata, at_us: Micros) {
         self.offsets.insert(partition, (offset, at_us));
         for (pending, _) in self
@@ -53,8 +54,8 @@ impl Found<'_> {
     }
 }
 
-/// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
-/// `ILLEGAL_GENERATION`.
+/// Replays a partition of `__consumer_offsets`, and returns its groups. A group that was in a rebalance returns to its
+/// previous generation, and its members get `ILLEGAL_GENERATION`.
 pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a>> {
     let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
     for batch in log.iter().map(|entry| &entry.batch) {
@@ -163,13 +164,13 @@ impl Group {
         if self.leader.is_none() {
             self.leader = self.members.first().map(|member| member.number);
         }
-        // `group.max.size` may have changed since.
+        // `group.max.size` may have been lowered since the group was stored.
         if self.members.len() > turn.config.max_size as usize {
             self.prepare_rebalance(turn);
         }
     }
 
-    /// Answers pending requests with `NOT_COORDINATOR`.
+    /// Drops the group, and fails its pending JoinGroup and SyncGroup requests with `NOT_COORDINATOR`.
     pub(super) fn dissolve(self, turn: &mut Turn) {
         for member in self.members {
             if let Some(reply_to) = member.join {
@@ -182,7 +183,8 @@ impl Group {
     }
 }
 
-/// The log stores only the chosen protocol of a member.
+/// Rebuilds the protocol list of a loaded member. The list has at most one entry, because the log stores only the
+/// chosen protocol.
 fn known(protocol: Option<&Arc<str>>, subscription: &Subscription) -> Arc<[GroupProtocol]> {
     let chosen = protocol.map(|name| GroupProtocol {
         name: name.clone(),

@@ -1,4 +1,4 @@
-//! The coordinator: state that belongs to the leader of a partition of an internal topic.
+//! The group and transaction coordinators, whose state belongs to the leader of a partition of an internal topic.
 //!
 //! `runtime` is the common part. Each kind of state is a shard: `group_shard` has groups and their offsets,
 //! `share_shard` has share groups, and `transactions` has transactions.
@@ -6,13 +6,13 @@
 //! In the classic protocol (`GroupMetadataManager`) a rebalance has two phases. In the *join* phase (`rebalance`) the
 //! coordinator waits until every member has joined. In the *sync* phase (`sync`) it waits for the assignment, which one
 //! member, the leader, computes. Members learn of a rebalance only from heartbeat responses (`session`). The
-//! coordinator notices a dead member only by missing heartbeats. The members vote on the assignor
-//! (`protocol`). A static member keeps its place over a restart (`static_member`). `offsets` holds the committed
-//! offsets. Everything that has to survive the coordinator is in the log (`records`), where the next one loads it
+//! coordinator notices a dead member only by missing heartbeats. The members vote on the assignor (`protocol`). A
+//! static member keeps its membership across a restart (`static_member`). `offsets` holds the committed offsets.
+//! Everything that has to survive a failover is in the log (`records`), from which the next coordinator loads it
 //! (`load`). `consumer_protocol` is the protocol of KIP-848.
 //!
-//! **Invariant:** the coordinator neither sends nor stores. It returns [`CoordinatorEffect`]s to its broker, which owns
-//! the log and unmutes a connection with each response.
+//! **Invariant:** the coordinator does no I/O itself. It returns [`CoordinatorEffect`]s to its broker, which owns the
+//! log and unmutes a connection with each response.
 
 mod config;
 mod consumer_protocol;

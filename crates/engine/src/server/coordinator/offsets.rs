@@ -11,7 +11,8 @@ use crate::trace::{Fact, GroupStateName};
 use crate::wire::{Api, OffsetCommitRequest, ResponseBody};
 
 impl Group {
-    /// `OffsetMetadataManager.commitOffset`. A commit also extends the session.
+    /// Handles an OffsetCommit (`OffsetMetadataManager.commitOffset`). A commit also extends the session of a classic
+    /// member.
     pub(super) fn commit(&mut self, reply_to: ReplyTo, request: OffsetCommitRequest, turn: &mut Turn) {
         let error = match &self.consumer_protocol {
             _ if turn.ctx.has_bug(Bug::StaleCommitAccepted) => ErrorCode::None,
@@ -95,7 +96,8 @@ impl Group {
         self.store(records, Stored::Nothing, Some((reply_to, done)), turn);
     }
 
-    /// Applies committed offsets. They replace those of transactions that came before them in the log.
+    /// Applies offsets whose records are committed. They supersede pending transactional offsets that come earlier in
+    /// the log.
     pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
         for pending in &mut self.pending_offsets {
             pending
@@ -118,8 +120,8 @@ impl Group {
         }
     }
 
-    /// Answers an OffsetFetch. It waits for uncommitted offsets, so that the new owner of a partition does not read
-    /// records again (`requireStable`, KIP-447; `GroupCoordinatorService.fetchOffsets`).
+    /// Handles an OffsetFetch. The response waits for the offset commits in flight, so that the new owner of a
+    /// partition does not read records again (`requireStable`, KIP-447; `GroupCoordinatorService.fetchOffsets`).
     pub(super) fn fetch_offsets(&mut self, reply_to: ReplyTo, turn: &mut Turn) {
         self.reply_when_committed(reply_to, offsets_answer(Some(self)), turn);
     }

@@ -1,5 +1,5 @@
-//! Offsets in transactions (KIP-447, `OffsetMetadataManager`). They are in the log at once, but count only when their
-//! transaction commits. Until then a consumer that asks for the committed offset must wait.
+//! Transactional offset commits (KIP-447, `OffsetMetadataManager`). The offsets are appended to the log at once, but
+//! take effect only when their transaction commits. Until then a consumer that fetches the committed offset must wait.
 
 use super::group::Group;
 use super::records::{Stored, batch_of};
@@ -14,15 +14,15 @@ use crate::wire::{ResponseBody, TransactionalCommitRequest};
 pub(super) struct PendingOffset {
     pub(super) producer_id: ProducerId,
     pub(super) partition: PartitionId,
-    /// `None` if a later commit has replaced it.
+    /// The offset to commit; `None` if a later commit has superseded it.
     pub(super) offset: Option<OffsetAndMetadata>,
-    /// Whether the transaction commits, once its marker is in the log.
+    /// Whether the transaction commits; `None` until its marker is in the log.
     pub(super) decision: Option<bool>,
 }
 
 impl Group {
-    /// `commitTransactionalOffset`. The group checks the member and its generation, but not its assignment. A producer
-    /// that names no member is not checked at all.
+    /// Handles a TxnOffsetCommit (`commitTransactionalOffset`). The group checks the member and its generation, but not
+    /// its assignment. A producer that names no member is not checked at all.
     pub(super) fn commit_in_transaction(
         &mut self,
         reply_to: ReplyTo,
@@ -66,7 +66,8 @@ impl Group {
         turn.write(write, Some(batch));
     }
 
-    /// Notes a marker in the log. It ends only the offsets before it.
+    /// Stores the decision of a transaction marker in its producer's pending offsets. Offsets appended after the marker
+    /// are not affected.
     pub(super) fn on_marker_appended(&mut self, marker: Marker) {
         let own = self
             .pending_offsets
@@ -87,7 +88,7 @@ impl Group {
         self.apply_offsets(&offsets, turn);
     }
 
-    /// The partitions whose committed offset may still change by a transaction.
+    /// The partitions whose committed offset an unfinished transaction may still change.
     pub(super) fn unstable_partitions(&self) -> Vec<PartitionId> {
         self.pending_offsets.iter().map(|pending| pending.partition).collect()
     }

@@ -10,7 +10,8 @@ use crate::wire::JoinGroupRequest;
 use std::sync::Arc;
 
 impl Group {
-    /// Chooses the assignor of the next generation. Recorded only if there was a choice and the result is new.
+    /// Chooses the assignor of the next generation. The trace records this only if a member supports several assignors
+    /// and the result has changed.
     pub(super) fn choose_protocol(&mut self, turn: &mut Turn) {
         let chosen = self.select_protocol();
         let before = std::mem::replace(&mut self.protocol, chosen);
@@ -27,9 +28,9 @@ impl Group {
         }
     }
 
-    /// The assignor that all members support and most prefer. `None` in an empty group.
+    /// Returns the assignor with the most votes among those that all members support, or `None` in an empty group.
     ///
-    /// For a tie Kafka takes the first in a Java `HashMap`. The order of its buckets is reproduced here.
+    /// On a tie Kafka takes the first in a Java `HashMap`. The order of its buckets is reproduced here.
     pub(super) fn select_protocol(&self) -> Option<Arc<str>> {
         let mut best: Option<(usize, &Arc<str>)> = None;
         for candidate in self.members.first()?.protocols.iter() {
@@ -51,8 +52,8 @@ impl Group {
         best.map(|(_, name)| name.clone())
     }
 
-    /// Whether a member may join: it has the protocol type of the others, and all support one of its protocols
-    /// (`ClassicGroup.supportsProtocols`).
+    /// Whether a joining member is compatible: it has the group's protocol type, and a protocol that all members
+    /// support (`ClassicGroup.supportsProtocols`).
     pub(super) fn supports(&self, request: &JoinGroupRequest) -> bool {
         let mut protocols = request.protocols.iter();
         if self.members.is_empty() {
@@ -73,14 +74,14 @@ impl Group {
 }
 
 impl Member {
-    /// The member's subscription under an assignor.
+    /// Returns the member's subscription for an assignor, or `None` if the member does not support it.
     pub(super) fn metadata(&self, protocol: &str) -> Option<&Subscription> {
         let named = self.protocols.iter().find(|known| &*known.name == protocol);
         named.map(|known| &known.metadata)
     }
 }
 
-/// Facts hold only static texts.
+/// Maps an assignor's name to a `'static` string, as trace events require. Custom assignors share one label.
 fn known_name(protocol: &str) -> &'static str {
     let known = ["range", "roundrobin", "sticky", "cooperative-sticky"];
     known

@@ -11,7 +11,7 @@ use crate::trace::{Fact, GroupStateName};
 /// The current join phase.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct JoinPhase {
-    /// The join phase's number, which its timer repeats.
+    /// The sequence number of the join phase. Its timer carries the same number, so that a stale timer is ignored.
     round: u32,
     /// Set during the initial rebalance delay of an empty group.
     initial: Option<InitialDelay>,
@@ -24,7 +24,8 @@ struct InitialDelay {
 }
 
 impl Group {
-    /// `maybePrepareRebalanceOrCompleteJoin`.
+    /// Starts a rebalance or, if one is already in its join phase, completes that phase if all members have joined
+    /// (`maybePrepareRebalanceOrCompleteJoin`).
     pub(super) fn rebalance_or_complete_join(&mut self, turn: &mut Turn) {
         match self.state {
             GroupStateName::PreparingRebalance => self.complete_join_phase_if_all_joined(turn),

@@ -14,20 +14,21 @@ use crate::node::ReplyTo;
 use crate::wire::{MemberAssignment, ResponseBody, TransactionalId};
 use std::rc::Rc;
 
-/// Length of a topic name; the coordinator knows topics only by id.
+/// The assumed length of a topic name in bytes, because the coordinator knows topics only by id.
 const TOPIC_NAME: u32 = 10;
-/// `OffsetCommitKey`: version, lengths of group and topic, topic, partition.
+/// The size of an `OffsetCommitKey` in bytes, without the group id: version, lengths of group and topic, topic,
+/// partition.
 const OFFSET_KEY: u32 = 2 + 2 + 2 + TOPIC_NAME + 4;
-/// `OffsetCommitValue`: version, offset, leader epoch, empty metadata, timestamp.
+/// The size of an `OffsetCommitValue` in bytes: version, offset, leader epoch, empty metadata, timestamp.
 const OFFSET_VALUE: u32 = 2 + 8 + 4 + 2 + 8;
-/// `GroupMetadataKey` without the group, and `GroupMetadataValue` without leader and members: protocol type and name
-/// (`consumer`, `range`), generation, timestamp, lengths.
+/// The size in bytes of a `GroupMetadataKey` without the group id, plus a `GroupMetadataValue` without leader and
+/// members: protocol type and name (`consumer`, `range`), generation, timestamp, lengths.
 const GROUP: u32 = 4 + 2 + 10 + 4 + 7 + 2 + 8 + 4;
-/// A member of a `GroupMetadataValue` without its id: client id and host, timeouts, lengths.
+/// The size in bytes of a member in a `GroupMetadataValue`, without its id: client id and host, timeouts, lengths.
 const MEMBER: u32 = 2 + 2 + 20 + 14 + 8 + 8;
-/// A subscription or assignment of the consumer protocol, with one topic.
+/// The size in bytes of a consumer's subscription or assignment with one topic.
 const SUBSCRIPTION: u32 = 14 + 2 + TOPIC_NAME;
-/// One partition of an assignment.
+/// The size in bytes of one partition in an assignment.
 const PARTITION: u32 = 4;
 
 impl Group {
@@ -36,7 +37,7 @@ impl Group {
         OFFSET_KEY + length(&self.id) + OFFSET_VALUE
     }
 
-    /// The group's metadata record with these assignments, and its size.
+    /// Builds the group's metadata record with these assignments, and returns it with its size in bytes.
     pub(super) fn metadata_record(&self, assignments: &[MemberAssignment]) -> (CoordinatorRecord, u32) {
         let leader = self.leader().map(|leader| leader.id.clone());
         let partitions: usize = assignments.iter().map(|own| own.assignment.partitions.len()).sum();
@@ -66,7 +67,8 @@ impl Group {
         (CoordinatorRecord::Metadata(metadata), bytes)
     }
 
-    /// Stores these records, each with its size. When they are committed, `then` happens and the response is sent.
+    /// Writes records, each given with its size in bytes, to the group's partition of `__consumer_offsets`. Once they
+    /// are committed, the action `then` runs and the response is sent.
     pub(super) fn store(
         &self,
         records: Vec<(CoordinatorRecord, u32)>,
@@ -90,7 +92,8 @@ impl Group {
     }
 }
 
-/// A batch of records, each with its size. With a producer, it belongs to that producer's transaction.
+/// Builds a batch of coordinator records, each given with its size in bytes. With a `producer`, the batch belongs to
+/// that producer's transaction.
 pub(super) fn batch_of(
     records: Vec<(CoordinatorRecord, u32)>,
     producer: Option<BatchSequence>,
@@ -128,7 +131,7 @@ pub(super) fn length(text: &str) -> u32 {
     u32::try_from(text.len()).unwrap_or(u32::MAX)
 }
 
-/// The action after a batch is committed.
+/// The action that a coordinator takes when a write is committed or has failed.
 #[derive(Debug, Clone)]
 pub(super) enum Stored {
     /// Send the assignments to the members of this generation.
@@ -136,13 +139,14 @@ pub(super) enum Stored {
         generation: u32,
         assignments: Vec<MemberAssignment>,
     },
-    /// Answer a static member that returned.
+    /// Respond to the JoinGroup of a static member that has restarted.
     Replacement { reply_to: ReplyTo, former: Former },
-    /// Nothing, because the group is empty.
+    /// No action is needed.
     Nothing,
-    /// Apply the offsets.
+    /// Apply the offsets of an OffsetCommit.
     Offsets(Vec<(PartitionId, OffsetAndMetadata)>),
-    /// Nothing was written: the response has waited for earlier writes. An OffsetFetch now gets their offsets.
+    /// Nothing was written: the response only waited for earlier writes. An OffsetFetch response is rebuilt to include
+    /// their offsets.
     Read,
     /// After a failure the consumer group returns to `before`, unless another change followed.
     Consumer { before: Box<ConsumerGroup>, revision: u64 },
@@ -150,7 +154,7 @@ pub(super) enum Stored {
     Deletion(Box<Group>),
     /// After a failure, this many of the last pending offsets are dropped.
     PendingOffsets(usize),
-    /// A transactional id gets its next state, or is removed.
+    /// Apply the next state of a transactional id, or remove the id if `next` is `None`.
     Transaction {
         id: TransactionalId,
         next: Option<Box<TransactionMetadata>>,

@@ -29,8 +29,8 @@ pub(super) fn heartbeat_error(error: ErrorCode) -> ResponseBody {
     ResponseBody::with_error(Api::ConsumerGroupHeartbeat, error)
 }
 
-/// The client's error when a write to `__consumer_offsets` fails (`CoordinatorOperationExceptionHelper`). The client
-/// then retries or looks up the coordinator again.
+/// Maps the error of a failed coordinator write to the error that the client gets
+/// (`CoordinatorOperationExceptionHelper`). The client then retries or looks up the coordinator again.
 pub(super) fn as_group_error(error: ErrorCode) -> ErrorCode {
     match error {
         ErrorCode::UnknownTopicOrPartition | ErrorCode::NotEnoughReplicas | ErrorCode::RequestTimedOut => {

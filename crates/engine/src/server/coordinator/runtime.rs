@@ -25,12 +25,13 @@ pub fn is_internal_topic(name: &str) -> bool {
     name == OFFSETS_TOPIC || name == TRANSACTIONS_TOPIC
 }
 
-/// One kind of state that moves with the leaders of an internal topic (`CoordinatorShard`). Kafka has a shard for each
-/// partition. Here one shard holds the state of all partitions that the broker leads.
+/// A state machine whose state moves with the leadership of an internal topic's partitions (`CoordinatorShard`). Kafka
+/// has a shard for each partition. Here one shard holds the state of all partitions that the broker leads.
 pub(super) trait Shard {
     /// The name of the internal topic.
     fn topic(&self) -> &'static str;
-    /// The id that selects the partition, if the request is for this shard.
+    /// Returns the group id or transactional id that selects the partition, or `None` if the request is not for this
+    /// shard.
     fn key<'r>(&self, body: &'r RequestBody) -> Option<&'r str>;
     /// An error response to a request of this shard.
     fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody;
@@ -55,24 +56,26 @@ pub enum CoordinatorEvent<'a, 'log> {
     /// The broker now leads a partition. Loading takes no time here, so clients never get
     /// `COORDINATOR_LOAD_IN_PROGRESS`.
     Elected {
-        /// Ignored if no shard uses its topic.
+        /// The partition that the broker now leads. The event is ignored if no shard uses its topic.
         partition: PartitionId,
         /// All records, committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end).
         log: &'a mut dyn Iterator<Item = &'log LogEntry>,
-        /// The log end, if that is above the high watermark. Responses wait until it is committed.
+        /// The log end offset, if it is above the high watermark. Responses wait until it is committed.
         uncommitted_end: Option<Offset>,
     },
     /// The broker no longer leads a partition.
     Resigned(PartitionId),
-    /// The effect with this token is committed, has failed or has timed out.
+    /// The write or wait with this token has been committed, has failed or has timed out.
     Stored(u64, Result<(), ErrorCode>),
-    /// These partitions have the marker of a transaction. The event is that of its decision.
+    /// The markers of a transaction have been written to these partitions. The `EventId` identifies the decision to
+    /// commit or abort.
     Marked(TransactionalId, EventId, Vec<PartitionId>),
     /// A producer's marker is committed in a partition that this broker leads.
     MarkerCommitted(PartitionId, ProducerId),
 }
 
-/// A request to the coordinator's broker. If it has a token, the broker answers with [`CoordinatorEvent::Stored`].
+/// An action that the coordinator asks its broker to perform. If it has a token, the broker reports the result with
+/// [`CoordinatorEvent::Stored`].
 #[derive(Debug, Clone)]
 pub enum CoordinatorEffect {
     /// Send a response.
@@ -118,7 +121,8 @@ impl Coordinator {
             }
             _ => None,
         };
-        // These two requests are for groups of all types. The first shard would take them.
+        // DescribeGroups and DeleteGroups apply to groups of all types. For a share group, skip the first shard, which
+        // would claim them.
         let is_for_share_group = matches!(
             &event,
             CoordinatorEvent::Request(_, RequestBody::DescribeGroups(id) | RequestBody::DeleteGroups(id))
@@ -180,7 +184,8 @@ impl Coordinator {
                 shards.for_each(|shard| shard.unload(partition, &mut turn));
             }
             CoordinatorEvent::Stored(token, mut result) => {
-                // Only the high watermark counts here (`CoordinatorRuntime.HighWatermarkListener`).
+                // The write is committed once the high watermark passes it, even if the ISR has shrunk
+                // (`CoordinatorRuntime.HighWatermarkListener`).
                 if result == Err(ErrorCode::NotEnoughReplicasAfterAppend) {
                     result = Ok(());
                 }
@@ -204,7 +209,8 @@ impl Coordinator {
             }
             RequestBody::ConsumerGroupHeartbeat(_) => (Feature::Group, ErrorCode::UnsupportedVersion),
             RequestBody::ShareGroupHeartbeat(_) => (Feature::Share, ErrorCode::UnsupportedVersion),
-            // The members of the new protocol have ended. A classic one takes over when their sessions have expired.
+            // With the feature disabled, the KIP-848 members have stopped. A classic member can join once their
+            // sessions have expired.
             RequestBody::JoinGroup(request) if image.features.is_some() => {
                 let group = self.group(&request.group)?.consumer_protocol.as_ref();
                 group.filter(|group| !group.is_empty())?;
@@ -215,8 +221,8 @@ impl Coordinator {
         (!image.features.unwrap_or(self.config.formatted).has(feature)).then_some(error)
     }
 
-    /// The error for a member whose `group.id` belongs to a group of another type. Share groups and other groups never
-    /// become each other, not even while they are empty (KIP-932).
+    /// Returns the error for a request whose `group.id` belongs to a group of another type. A share group is never
+    /// converted to or from another type, not even while it is empty (KIP-932).
     fn wrong_group_type(&self, body: &RequestBody) -> Option<ErrorCode> {
         match body {
             RequestBody::ShareGroupHeartbeat(request) => self.group(&request.group).map(|_| ErrorCode::GroupIdNotFound),
@@ -277,7 +283,7 @@ pub fn partition_of(key: &str, topic: &str, image: &MetadataImage) -> Option<Par
 #[derive(Debug, Clone)]
 pub(super) struct Write {
     pub(super) partition: PartitionId,
-    /// Committed when the high watermark reaches this offset.
+    /// The write is committed once the high watermark reaches this offset.
     pub(super) end: Offset,
     /// The response after a commit. A failure replaces it with an error.
     pub(super) response: Option<(ReplyTo, ResponseBody)>,
@@ -296,13 +302,14 @@ impl Write {
     }
 }
 
-/// The open writes, by token. Bounded: each connection has one request at a time, and each rebalance one record.
+/// The pending writes of a coordinator, by token. Bounded: each connection has one request at a time, and each
+/// rebalance one record.
 #[derive(Debug, Clone, Default)]
 struct Writes {
     last: u64,
     waiting: ShortMap<u64, Write>,
-    /// End of the log that may be uncommitted although no request waits for it. Set by loading, and by writes that
-    /// timed out: their events stay in Kafka's `DeferredEventQueue`.
+    /// For each partition, a log end offset that may be uncommitted although no request waits for it. Set by loading,
+    /// and by writes that timed out, whose events stay in Kafka's `DeferredEventQueue`.
     unsettled: ShortMap<PartitionId, Offset>,
 }
 
@@ -319,7 +326,7 @@ impl Writes {
     }
 }
 
-/// Everything a shard needs while it handles one input.
+/// The context of a shard while it handles one input. Collects the effects for the broker.
 pub(super) struct Turn<'a, 'w> {
     pub(super) config: &'a GroupCoordinatorConfig,
     pub(super) image: &'a MetadataImage,
@@ -354,7 +361,7 @@ impl Turn<'_, '_> {
         self.writes.waiting.insert(token, write);
     }
 
-    /// The open writes to a partition, the oldest first.
+    /// The pending writes to a partition, oldest first.
     pub(super) fn writes(&self, partition: PartitionId) -> impl Iterator<Item = &Write> {
         self.writes
             .waiting
@@ -362,7 +369,7 @@ impl Turn<'_, '_> {
             .filter(move |write| write.partition == partition)
     }
 
-    /// Answers the open writes to a partition with `NOT_COORDINATOR` (`CoordinatorContext.unload`).
+    /// Fails the pending writes to a partition with `NOT_COORDINATOR` (`CoordinatorContext.unload`).
     pub(super) fn fail_writes(&mut self, partition: PartitionId) {
         for (_, write) in self.writes.waiting.extract_if(|_, write| write.partition == partition) {
             self.effects.extend(write.reply(Err(ErrorCode::NotCoordinator)));

@@ -12,10 +12,10 @@ use std::ops::Range;
 /// not apply yet, because the member cannot send heartbeats.
 pub(super) const NEW_MEMBER_JOIN_TIMEOUT_US: Micros = 300_000_000;
 
-/// A member's session. It sets one alarm, not one per heartbeat.
+/// The session of a group member. It uses a single timer that is re-armed when it fires, not one timer per heartbeat.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Session {
-    /// From the last sign of life to the deadline.
+    /// The time of the session's last renewal, and its deadline.
     span: (Micros, Micros),
     alarm: Alarm,
 }
@@ -32,7 +32,8 @@ impl Session {
             .arm(self.span.1, CoordinatorTimer::Session { group, member }, ctx);
     }
 
-    /// Handles the alarm. Returns whether the session has expired; if it was extended, sets the alarm again.
+    /// Handles the session timer, and returns whether the session has expired. If it has been extended, arms the timer
+    /// again.
     pub(super) fn has_run_out(&mut self, group: u32, member: u32, ctx: &mut Ctx) -> bool {
         if !self.alarm.rang(ctx.now()) {
             return false;
@@ -51,15 +52,16 @@ impl Member {
         self.session.extend(self.session_timeout_us, group, self.number, ctx);
     }
 
-    /// Whether the member is alive because it waits for a response; not true for a new member
-    /// (`ClassicGroupMember.hasSatisfiedHeartbeat`). The response restarts its session.
+    /// Whether the member counts as alive because it is waiting for a JoinGroup or SyncGroup response, which will
+    /// restart its session. Never true for a new member (`ClassicGroupMember.hasSatisfiedHeartbeat`).
     fn counts_as_alive(&self) -> bool {
         !self.is_new && (self.join.is_some() || self.sync.is_some())
     }
 }
 
 impl Group {
-    /// Handles a session alarm (`GroupMetadataManager.expireClassicGroupMemberHeartbeat`).
+    /// Handles a session timer, and removes the member if its session has expired
+    /// (`GroupMetadataManager.expireClassicGroupMemberHeartbeat`).
     pub(super) fn session_alarm(&mut self, number: u32, turn: &mut Turn) {
         if self.consumer_protocol.is_some() {
             return self.consumer_session_alarm(number, turn);
@@ -105,8 +107,8 @@ impl Group {
 }
 
 impl Group {
-    /// `GroupMetadataManager.classicGroupHeartbeatToClassicGroup`. Members learn of a rebalance only from this
-    /// response.
+    /// Handles a Heartbeat (`GroupMetadataManager.classicGroupHeartbeatToClassicGroup`). Members learn of a rebalance
+    /// only from this response.
     pub(super) fn heartbeat(&mut self, reply_to: ReplyTo, request: &HeartbeatRequest, turn: &mut Turn) {
         let error = self.check_member(
             reply_to,
@@ -140,7 +142,7 @@ impl Group {
         turn.reply(reply_to, ResponseBody::Heartbeat(error));
     }
 
-    /// `GroupMetadataManager.classicGroupLeaveToClassicGroup`.
+    /// Handles a LeaveGroup (`GroupMetadataManager.classicGroupLeaveToClassicGroup`).
     pub(super) fn leave(&mut self, reply_to: ReplyTo, request: &LeaveGroupRequest, turn: &mut Turn) {
         if let Some(index) = self.pending.iter().position(|pending| pending.id == request.member) {
             self.pending.remove(index);
@@ -158,7 +160,8 @@ impl Group {
         }
     }
 
-    /// Number of the leaving member. An administrator removes a static member by its instance id alone.
+    /// Returns the `number` of the member that a LeaveGroup names. An administrator can name a static member by its
+    /// instance id alone.
     fn leaving_member(
         &mut self,
         reply_to: ReplyTo,

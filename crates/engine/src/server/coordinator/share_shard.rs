@@ -16,7 +16,7 @@ use crate::wire::{
 #[derive(Debug, Clone)]
 pub(crate) struct ShareShard {
     defaults: ShareConfig,
-    /// Each with its partition of `__consumer_offsets`.
+    /// The share groups, each with its partition of `__consumer_offsets`.
     groups: Vec<(PartitionId, ShareGroup)>,
     sessions: Alarm,
 }
@@ -38,7 +38,7 @@ impl ShareShard {
         self.all().find(|group| **group.id() == *name)
     }
 
-    /// Whether the group exists. A new coordinator knows an empty one only by its state.
+    /// Whether a share group exists. After a failover, an empty group is known only from its persisted share state.
     pub(super) fn has(&self, name: &str, ctx: &mut Ctx) -> bool {
         self.get(name).is_some() || ctx.share_states().has_group(name)
     }
@@ -47,7 +47,7 @@ impl ShareShard {
         self.groups.retain(|(_, group)| **group.id() != *name);
     }
 
-    /// A group that [exists](Self::has), as an administrator sees it.
+    /// Describes a share group for an administrator. The group must [exist](Self::has).
     pub(crate) fn describe(&self, id: &GroupId, image: &MetadataImage) -> GroupDescription {
         let empty = ShareGroup::new(id.clone(), 0);
         let group = self.get(id).unwrap_or(&empty);
@@ -73,7 +73,8 @@ impl ShareShard {
         }
     }
 
-    /// The place of a group. It is added if it is not there.
+    /// Returns the index of a share group, and creates the group if it is missing. Fails if there are already
+    /// `MAX_GROUPS` groups.
     fn place(&mut self, partition: PartitionId, id: &GroupId, adopts_until_us: Micros) -> Result<usize, ErrorCode> {
         if let Some(place) = self.all().position(|group| group.id() == id) {
             return Ok(place);
@@ -86,8 +87,9 @@ impl ShareShard {
         Ok(self.groups.len() - 1)
     }
 
-    /// The topics of a group after a heartbeat. Only partitions with initialized state are assigned. The others are
-    /// initialized now and assigned at the next heartbeat (`maybeCreateInitializeShareGroupStateRequest`).
+    /// Returns the topics that the group subscribes to after this heartbeat, with their assignable partitions: those
+    /// whose share state is initialized. The others are initialized now and assigned at the next heartbeat
+    /// (`maybeCreateInitializeShareGroupStateRequest`).
     fn ready_topics(&self, request: &ShareGroupHeartbeatRequest, turn: &mut Turn) -> Vec<ReadyTopic> {
         let (id, states) = (&request.group, turn.ctx.share_states());
         let members = self.get(id).map_or(&[][..], ShareGroup::members).iter();

@@ -59,7 +59,8 @@ impl Group {
             return;
         };
         match self.state {
-            // The subscription may have changed. While the assignor stays the same, the leader has to notice that.
+            // No rebalance while the assignor stays the same. If the subscription has changed, the leader has to notice
+            // that itself.
             GroupStateName::Stable if self.select_protocol() == self.protocol => {
                 self.store_replacement(reply_to, former, turn);
             }
@@ -133,7 +134,8 @@ impl Group {
         self.store(vec![record], Stored::Replacement { reply_to, former }, None, turn);
     }
 
-    /// Answers after the record with the new member id is committed. A failure restores the old id.
+    /// Responds to the JoinGroup of a restarted static member, once the record with its new member id is committed. If
+    /// the write failed, restores the old id.
     pub(super) fn replacement_stored(
         &mut self,
         reply_to: ReplyTo,

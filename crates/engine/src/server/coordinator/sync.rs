@@ -10,7 +10,7 @@ use crate::trace::GroupStateName;
 use crate::wire::{Api, MemberAssignment, ResponseBody, SyncGroupRequest, SyncGroupResponse};
 
 impl Group {
-    /// `GroupMetadataManager.classicGroupSyncToClassicGroup`.
+    /// Handles a SyncGroup (`GroupMetadataManager.classicGroupSyncToClassicGroup`).
     pub(super) fn sync(&mut self, reply_to: ReplyTo, request: SyncGroupRequest, turn: &mut Turn) {
         let error = self.check_member(
             reply_to,

@@ -10,14 +10,15 @@ pub(crate) struct QuorumConfig {
     pub election_timeout_us: Micros,
     /// `controller.quorum.fetch.timeout.ms`: a follower that cannot fetch for this time starts an election.
     pub fetch_timeout_us: Micros,
-    /// `controller.quorum.election.backoff.max.ms`: the backoff of the last successor of a leader that resigned.
+    /// `controller.quorum.election.backoff.max.ms`: the upper bound on how long a voter waits to start an election
+    /// after the leader has resigned.
     pub election_backoff_max_us: Micros,
     /// `controller.quorum.request.timeout.ms`.
     pub request_timeout_us: Micros,
 }
 
 impl QuorumConfig {
-    /// A leader resigns if a majority has not fetched from it for this time
+    /// Returns how long a leader waits for fetches from a majority before it resigns
     /// (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`).
     pub(crate) fn check_quorum_timeout_us(&self) -> Micros {
         self.fetch_timeout_us + self.fetch_timeout_us / 2

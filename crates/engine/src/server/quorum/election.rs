@@ -9,8 +9,8 @@ use crate::trace::Fact;
 use crate::wire::{RequestBody, ResponseBody, VoteRequest, VoteResponse};
 
 impl Quorum {
-    /// Starts the process with the state on its disk (`QuorumState.initialize`). A single voter becomes leader at once.
-    /// A former leader first resigns, because another one may have been elected meanwhile.
+    /// Starts the voter from the election state on its disk (`QuorumState.initialize`). A single voter becomes leader
+    /// at once. A former leader first resigns, because another leader may have been elected meanwhile.
     pub(crate) fn start(&mut self, ctx: &mut Ctx) {
         let election = ctx.now() + self.random_election_timeout(ctx);
         match self.leader {
@@ -29,8 +29,8 @@ impl Quorum {
         }
     }
 
-    /// Enters an epoch without a known leader. The election timeout keeps running, so that a voter that repeats its
-    /// request cannot keep the others from theirs.
+    /// Enters an epoch without a known leader. The election timeout keeps running, so that a candidate that repeats its
+    /// vote request cannot keep the other voters from starting an election.
     pub(super) fn become_unattached(&mut self, epoch: QuorumEpoch, ctx: &mut Ctx) {
         let deadline_us = match &self.state {
             State::Unattached { deadline_us }
@@ -70,7 +70,7 @@ impl Quorum {
         }
     }
 
-    /// Asks voters that have not answered yet.
+    /// Sends a vote or pre-vote request to each voter that has not responded yet.
     pub(super) fn ask_for_votes(&mut self, now: Micros, ctx: &mut Ctx) {
         let (votes, pre_vote) = match &self.state {
             State::Prospective { votes, .. } => (*votes, true),
@@ -120,6 +120,7 @@ impl Quorum {
     /// only if its log is at least as up to date. A pre-vote does not use up the vote, but a follower with a
     /// working leader refuses it.
     fn would_vote(&self, request: &VoteRequest, ctx: &Ctx) -> bool {
+        // The epoch of the last record decides which log is newer. The log end offset only breaks a tie.
         let up_to_date = (request.last_epoch, request.log_end) >= (self.log.last_epoch(), self.log.end());
         let votes_for_all = ctx.has_bug(Bug::VoteForStaleLog);
         let up_to_date = up_to_date || votes_for_all;
@@ -159,7 +160,7 @@ impl Quorum {
         self.count_votes(ctx);
     }
 
-    /// Checks the result. A candidate that has lost waits for the rest of its election timeout; a lost
+    /// Acts on the votes received so far. A candidate that has lost waits for the rest of its election timeout; a lost
     /// pre-vote ends at once.
     fn count_votes(&mut self, ctx: &mut Ctx) {
         match &self.state {

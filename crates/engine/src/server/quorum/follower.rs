@@ -1,4 +1,5 @@
-//! Following: fetches from the leader, appends its records, and truncates records that it does not have.
+//! The follower role of a voter: fetches from the leader, appends its records, and truncates records that the leader
+//! does not have.
 
 use super::Quorum;
 use super::state::{Following, State};
@@ -59,8 +60,8 @@ impl Quorum {
             return;
         }
         if fetched.error != ErrorCode::None {
-            // The voter does not lead any more, or not yet. Another one reports the leader, or
-            // the fetch timeout expires.
+            // The sender is no longer the leader, or not yet. Wait until another voter reports the leader, or the fetch
+            // timeout expires.
             following.waits_for = ctx.cause();
             self.peers.failed(from, now);
             return;
@@ -78,14 +79,14 @@ impl Quorum {
         }
     }
 
-    /// Removes records that the leader does not have. They are never committed if votes follow the rules.
+    /// Truncates the records that the leader does not have. With correct voting, none of them is committed.
     fn truncate(&mut self, epoch: QuorumEpoch, end: u64) {
         let to = self.log.common_end(epoch, end);
         self.log.truncate(to);
         self.high_watermark = self.high_watermark.min(self.log.end());
     }
 
-    /// Handles the first message of a new leader.
+    /// Handles BeginQuorumEpoch, the first request of a new leader.
     pub(super) fn on_begin_epoch(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) {
         let error = self.hear_leader(to, request, ctx);
         self.answer_epoch(to, error, ResponseBody::BeginQuorumEpoch, ctx);
@@ -106,8 +107,8 @@ impl Quorum {
         self.answer_epoch(to, error, ResponseBody::EndQuorumEpoch, ctx);
     }
 
-    /// The backoff of `RaftUtil.binaryExponentialElectionBackoff`: 0 for the first successor,
-    /// `controller.quorum.election.backoff.max.ms` for the last, and half as much for each place before.
+    /// Returns the election backoff of the successor at `index` (`RaftUtil.binaryExponentialElectionBackoff`). It is 0
+    /// for the first, and doubles from the second on, capped at `controller.quorum.election.backoff.max.ms`.
     fn successor_backoff(&self, index: u8) -> Micros {
         let most = self.config.election_backoff_max_us;
         let successors = u32::from(self.voters.saturating_sub(1));

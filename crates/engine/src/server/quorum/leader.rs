@@ -1,4 +1,4 @@
-//! Leading: announces the epoch, answers fetches, and computes the high watermark.
+//! The leader role of a voter: announces the epoch, responds to fetches, and computes the high watermark.
 
 use super::state::{Leading, Progress, State};
 use super::{Quorum, SHUT_DOWN_US};
@@ -10,8 +10,8 @@ use crate::wire::{
 };
 
 impl Quorum {
-    /// Starts the epoch with a record of its own. Its commit proves that all earlier records
-    /// are committed too (`LeaderState.appendLeaderChangeMessage`).
+    /// Becomes leader and appends a `LeaderChange` record. Once that record is committed, all earlier records are too
+    /// (`LeaderState.appendLeaderChangeMessage`).
     pub(super) fn become_leader(&mut self, ctx: &mut Ctx) {
         debug_assert!(
             matches!(&self.state, State::Candidate { votes, .. } if votes.is_won(self.voters)),
@@ -37,8 +37,8 @@ impl Quorum {
         self.append(record, ctx.cause());
     }
 
-    /// Moves the high watermark to the end that a majority has, once that is in the current epoch. An older record on a
-    /// majority can still be lost to a leader without it (Raft, 5.4.2).
+    /// Advances the high watermark to the offset that a majority has reached, once that offset is in the current epoch.
+    /// A record of an older epoch can still be truncated by a later leader, even if a majority has it (Raft, 5.4.2).
     pub(super) fn advance_high_watermark(&mut self) {
         let State::Leader(leading) = &self.state else { return };
         let reached = leading.majority_end(self.log.end(), self.voters);
@@ -48,7 +48,8 @@ impl Quorum {
         }
     }
 
-    /// The other voters, if this one leads: number, end of the log, and time of the last fetch.
+    /// Returns each follower's voter number, log end offset and time of its last fetch. Empty unless this voter is the
+    /// leader.
     pub(crate) fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
         let State::Leader(leading) = &self.state else {
             return Vec::new();
@@ -83,7 +84,8 @@ impl Quorum {
         }
     }
 
-    /// When the leader resigns because no majority has fetched from it (`LeaderState.timeUntilCheckQuorumExpires`).
+    /// Returns the time at which the leader resigns unless a majority fetches from it
+    /// (`LeaderState.timeUntilCheckQuorumExpires`). `None` for a single voter.
     pub(super) fn resigns_at(&self, leading: &Leading) -> Option<Micros> {
         let (heard_us, _) = leading.majority_heard(self.voters)?;
         Some(heard_us + self.config.check_quorum_timeout_us())
@@ -158,17 +160,19 @@ impl Quorum {
                 follower.heard_us = now;
                 follower.heard = ctx.cause();
                 follower.tell_us = tell_us;
+                // A diverging follower has other records below its fetch offset, so that offset must not count towards
+                // the high watermark.
                 if !diverges {
                     follower.log_end = Some(request.from);
                 }
             }
             self.advance_high_watermark();
         }
-        // Answered in `settle`, after all effects of this input are known.
+        // The response is sent in `settle`, once all effects of this input are known.
         self.parked.park(to, request, ctx);
     }
 
-    /// Answers fetches that have new records, a higher high watermark (KIP-1166) or an error.
+    /// Responds to the parked fetches that have new records, a higher high watermark (KIP-1166) or an error.
     pub(super) fn answer_parked(&mut self, ctx: &mut Ctx) {
         let mut index = 0;
         while let Some(parked) = self.parked.fetches.get(index).copied() {
@@ -213,7 +217,8 @@ impl Quorum {
         is_news.then_some(response)
     }
 
-    /// `KafkaRaftClient.validateLeaderOnlyRequest`.
+    /// Returns the error for a fetch with the wrong epoch, or sent to a voter that is not the leader
+    /// (`KafkaRaftClient.validateLeaderOnlyRequest`).
     fn fetch_error(&self, request: &FetchMetadataRequest) -> ErrorCode {
         if request.epoch < self.epoch {
             ErrorCode::FencedLeaderEpoch
@@ -226,8 +231,8 @@ impl Quorum {
         }
     }
 
-    /// The end of the readable log. Voters get everything. Kafka also sends uncommitted records to observers, which
-    /// must not apply them; here observers get only committed ones.
+    /// Returns the offset up to which `replica` may read: the log end offset for a voter, the high watermark for an
+    /// observer. Kafka also sends uncommitted records to observers, which must not apply them.
     fn readable_end(&self, replica: NodeId) -> Offset {
         match replica {
             NodeId::Controller(voter) if self.peers.contains(voter) => self.log.end(),
@@ -259,7 +264,7 @@ pub(super) struct ParkedFetch {
     pub(super) cause: EventId,
 }
 
-/// At most one fetch per node: a new one replaces the old one.
+/// The fetches that wait for a response, at most one per node: a new one replaces the old one.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Parked {
     pub(super) fetches: Vec<ParkedFetch>,

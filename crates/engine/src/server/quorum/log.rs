@@ -1,4 +1,4 @@
-//! A controller's copy of `__cluster_metadata`.
+//! A controller's replica of `__cluster_metadata`.
 
 use crate::base::{Offset, QuorumEpoch};
 use crate::wire::MetadataEntry;

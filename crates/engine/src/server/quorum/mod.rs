@@ -31,7 +31,7 @@ use log::Log;
 use peers::Peers;
 use state::State;
 
-/// How long a stopping voter waits for another leader (`KafkaRaftManager.shutdown`).
+/// How long a voter that is shutting down waits for another voter to become leader (`KafkaRaftManager.shutdown`).
 const SHUT_DOWN_US: Micros = 5_000_000;
 
 /// One voter of the quorum (`KafkaRaftClient`).
@@ -56,12 +56,13 @@ pub(crate) struct Quorum {
     peers: Peers,
     parked: Parked,
     alarm: Alarm,
-    /// Set during a shutdown: the latest time to stop if no other voter leads.
+    /// The shutdown deadline, at which the voter stops even if no other voter leads. `None` unless it is shutting down.
     stops_by: Option<Micros>,
 }
 
 impl Quorum {
-    /// Voter `me` of `voters`, numbered from 1, with an empty disk. Inactive until [`Quorum::start`].
+    /// Creates voter `me` (numbered from 1) of a quorum of `voters`, with an empty disk. The voter is inactive until
+    /// [`Quorum::start`].
     pub(crate) fn new(me: u8, voters: u8, config: QuorumConfig) -> Self {
         Self {
             me,
@@ -133,7 +134,7 @@ impl Quorum {
         }
     }
 
-    /// Changes the log, for tests of the invariants.
+    /// Corrupts the metadata log, to test that the invariant checks notice.
     #[doc(hidden)]
     pub(crate) fn corrupt_log(&mut self) {
         self.log.corrupt();
@@ -149,7 +150,7 @@ impl Quorum {
         self.epoch
     }
 
-    /// The epoch, if this voter leads it.
+    /// Returns the current epoch if this voter is its leader.
     pub(crate) fn leads(&self) -> Option<QuorumEpoch> {
         matches!(self.state, State::Leader(_)).then_some(self.epoch)
     }
@@ -170,12 +171,12 @@ impl Quorum {
         self.log.entries()
     }
 
-    /// End of the metadata log.
+    /// The end offset of the metadata log.
     pub(crate) fn log_end(&self) -> Offset {
         self.log.end()
     }
 
-    /// End of the committed records. Not on disk: after a restart the voter learns it again.
+    /// The end offset of the committed records. It is not persisted, so the voter learns it again after a restart.
     pub(crate) fn high_watermark(&self) -> Offset {
         self.high_watermark
     }

@@ -1,13 +1,13 @@
-//! Open requests to the other voters (`RequestManager`).
+//! Tracks the requests in flight to the other voters (`RequestManager`).
 
 use crate::base::Micros;
 
-/// Pause after a failed request, which doubles: `reconnect.backoff.ms` of the quorum's connections.
+/// The initial backoff after a failed request, which doubles with each failure: `reconnect.backoff.ms` of the quorum's
+/// connections.
 const BACKOFF_US: Micros = 50_000;
-/// Longest pause.
 const BACKOFF_MAX_US: Micros = 500_000;
 
-/// At most one request at a time to each other voter.
+/// The request and backoff state of each other voter. At most one request is in flight to each.
 #[derive(Debug, Clone)]
 pub(super) struct Peers {
     others: Vec<(u8, Peer)>,
@@ -81,7 +81,7 @@ impl Peers {
         awaited
     }
 
-    /// Delays the next request after a closed connection or a useless response.
+    /// Backs off from the voter after a closed connection or an error response.
     pub(super) fn failed(&mut self, voter: u8, now: Micros) {
         if let Some(peer) = self.get(voter) {
             peer.in_flight = None;
@@ -90,7 +90,7 @@ impl Peers {
         }
     }
 
-    /// Gives up requests past their deadline.
+    /// Drops the requests in flight that have timed out.
     pub(super) fn expire(&mut self, now: Micros) {
         for (_, peer) in &mut self.others {
             if peer.in_flight.is_some_and(|request| request.deadline_us <= now) {
@@ -99,14 +99,14 @@ impl Peers {
         }
     }
 
-    /// Drops all requests, because a new state sends its own.
+    /// Drops all requests in flight and all backoffs, because a voter in a new state sends new requests.
     pub(super) fn forget(&mut self) {
         for (_, peer) in &mut self.others {
             *peer = Peer::default();
         }
     }
 
-    /// The next timeout or end of a pause.
+    /// Returns the next time at which a request times out or a backoff ends.
     pub(super) fn next_deadline(&self, now: Micros) -> Option<Micros> {
         let moments = self.others.iter().filter_map(|(_, peer)| match peer.in_flight {
             Some(request) => Some(request.deadline_us),

@@ -6,8 +6,8 @@ use crate::base::Micros;
 use crate::node::{ControllerTimer, Ctx};
 
 impl Quorum {
-    /// Answers parked fetches and sets the next timer. Must be called once after each input, when the node's
-    /// own work is done.
+    /// Responds to parked fetches and sets the next timer. Must be called once after each input, when the node's own
+    /// work is done.
     pub(crate) fn settle(&mut self, ctx: &mut Ctx) {
         self.answer_parked(ctx);
         if let Some(next) = self.next_deadline(ctx.now()) {
@@ -19,7 +19,8 @@ impl Quorum {
     pub(crate) fn poll(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         self.peers.expire(now);
-        // A single voter passes through a whole election here. Others change their state at most once.
+        // A single voter goes through a whole election in this loop. With several voters, the state changes at most
+        // once.
         for _ in 0..4 {
             if !self.give_up_waiting(now, ctx) {
                 break;
@@ -58,7 +59,8 @@ impl Quorum {
                 }
                 self.resign(ctx);
             }
-            // The voter has voted for itself in this epoch, so it can vote for another one only in the next.
+            // The voter has voted for itself in this epoch, so it can vote for another candidate only in the next
+            // epoch.
             State::Resigned { .. } => {
                 ctx.set_cause(self.since);
                 self.become_unattached(self.epoch + 1, ctx);
@@ -67,7 +69,8 @@ impl Quorum {
         true
     }
 
-    /// When the state times out. A stopping voter asks for no more votes.
+    /// Returns when the current state times out. `None` during a shutdown, so that the voter starts no election, and
+    /// for the leader of a single-voter quorum.
     fn state_deadline(&self) -> Option<Micros> {
         let deadline = match &self.state {
             State::Unattached { deadline_us }

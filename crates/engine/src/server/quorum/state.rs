@@ -29,7 +29,7 @@ pub(super) enum State {
         deadline_us: Micros,
         /// Voters that have not acknowledged the end of the epoch, the longest log first.
         untold: Vec<u8>,
-        /// All other voters, in the same order.
+        /// All other voters, the longest log first.
         successors: Vec<u8>,
     },
 }
@@ -50,12 +50,12 @@ impl State {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Following {
     pub(super) leader: u8,
-    /// `controller.quorum.fetch.timeout.ms` after the last successful fetch.
+    /// When the fetch times out: `controller.quorum.fetch.timeout.ms` after the last successful fetch.
     pub(super) deadline_us: Micros,
-    /// Whether a fetch has succeeded in this epoch. Then the follower refuses pre-votes
+    /// Whether a fetch has succeeded in this epoch. If so, the follower rejects pre-votes
     /// (`FollowerState.hasFetchedFromLeader`).
     pub(super) has_fetched: bool,
-    /// The last fetch, or the event that made it fail.
+    /// The event to record as the cause of a fetch timeout: the last fetch, or whatever made it fail.
     pub(super) waits_for: EventId,
 }
 
@@ -113,11 +113,11 @@ pub(super) struct Leading {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Progress {
     pub(super) voter: u8,
-    /// The follower has everything before this offset. `None` before its first fetch in this epoch.
+    /// The follower's log end offset. `None` before its first fetch in this epoch.
     pub(super) log_end: Option<Offset>,
     /// Time of the last fetch, initially the start of the epoch.
     pub(super) heard_us: Micros,
-    /// The event of that fetch.
+    /// The trace event of the follower's last fetch.
     pub(super) heard: EventId,
     /// When to send BeginQuorumEpoch again.
     pub(super) tell_us: Micros,
@@ -133,7 +133,8 @@ impl Leading {
         ends.get(usize::from(majority(voters)) - 1).copied().unwrap_or(0)
     }
 
-    /// The oldest fetch that still belongs to a current majority, with its time. `None` for a single voter.
+    /// Returns the latest time since which a majority of the voters (counting the leader) has fetched, and the event of
+    /// the fetch at that time. `None` for a single voter.
     pub(super) fn majority_heard(&self, voters: u8) -> Option<(Micros, EventId)> {
         let others = usize::from(majority(voters)) - 1;
         let mut heard: Vec<(Micros, EventId)> = self.followers.iter().map(|f| (f.heard_us, f.heard)).collect();

@@ -1,25 +1,24 @@
-//! What the application of a share consumer calls.
+//! The calls that an application makes on a share consumer.
 
 use crate::base::Offset;
 use crate::wire::AcknowledgeType;
 
-/// What the application calls.
+/// A call that an application makes on a share consumer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum ShareCall {
-    /// `poll()` begins. The first one joins the group.
+    /// `poll()` begins. The first poll joins the group.
     Poll,
-    /// `poll()` returns: with what [has come](crate::client::share_consumer::ShareByHand::has_come), or with nothing.
+    /// `poll()` returns the records that [have arrived](crate::client::share_consumer::ShareByHand::has_come), if any.
     Return,
     /// `acknowledge(record, type)`.
     Acknowledge {
-        /// The record's partition.
         partition: u16,
-        /// The record's offset.
         offset: Offset,
-        /// What became of it.
+        /// Whether the record is accepted, released or rejected, or its lock is renewed.
         kind: AcknowledgeType,
     },
-    /// `commitSync()` or `commitAsync()`: it is over when nothing [is under
-    /// way](crate::client::share_consumer::ShareByHand::is_committing).
+    /// `commitSync()` or `commitAsync()`. The commit is complete when no acknowledgement [is
+    /// pending](crate::client::share_consumer::ShareByHand::is_committing).
     Commit,
 }

@@ -8,8 +8,8 @@ use std::sync::Arc;
 /// `errors.deadletterqueue.topic.name.prefix`: the prefix of all dead-letter topics.
 pub const DEAD_LETTER_PREFIX: &str = "dlq.";
 
-/// The dead-letter topics of share groups, with one partition each. Replaces the brokers that write to them
-/// (`ShareGroupDLQManager`): a letter is stored at once.
+/// The dead-letter topics of share groups, with one partition each. Stands in for the brokers that write to them
+/// (`ShareGroupDLQManager`): a dead letter is stored at once.
 #[derive(Debug, Clone, Default)]
 pub struct DeadLetterTopics(Vec<DeadLetterTopic>);
 
@@ -21,31 +21,30 @@ struct DeadLetterTopic {
     letters: Vec<ShareDeadLetter>,
 }
 
-/// A record that a share group has given up.
+/// A dead letter: a record that a share group has given up on.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct ShareDeadLetter {
     /// The record's partition.
     pub partition: PartitionId,
     /// The record's offset.
     pub offset: Offset,
-    /// The share group.
     pub group: GroupId,
-    /// When it was written.
+    /// When the dead letter was written.
     pub at_us: crate::base::Micros,
-    /// Number of deliveries.
     pub delivery_count: u16,
-    /// The reason.
+    /// Why the share group gave up on the record.
     pub why: GivenUp,
     /// The key, if `errors.deadletterqueue.copy.record.enable` is set.
     pub key: Option<KeyId>,
-    /// The value, under the same condition.
+    /// The record's value, if `errors.deadletterqueue.copy.record.enable` is set.
     pub value: Option<ValueId>,
 }
 
-/// Why a share group gives up a record.
+/// Why a share group gives up on a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum GivenUp {
-    /// A member rejected it.
+    /// A member rejected the record.
     Rejected,
     /// The record reached the delivery count limit.
     TooManyDeliveries,
@@ -62,7 +61,7 @@ impl GivenUp {
 }
 
 impl ShareDeadLetter {
-    /// The letter's headers. `topic` is the topic of the record.
+    /// Returns the headers of the dead letter. `topic` is the topic of the original record.
     pub fn headers(&self, topic: &str) -> [(&'static str, String); 6] {
         [
             ("__dlq.errors.topic", topic.to_owned()),
@@ -101,7 +100,7 @@ impl DeadLetterTopics {
         self.0.iter().find(|topic| *topic.name == *name)
     }
 
-    /// The letters in the topic, from offset 0.
+    /// Returns the dead letters in the topic, from offset 0. Empty if the topic does not exist.
     pub fn letters(&self, name: &str) -> &[ShareDeadLetter] {
         self.get(name).map_or(&[], |topic| &topic.letters)
     }
@@ -111,8 +110,8 @@ impl DeadLetterTopics {
         self.0.iter().flat_map(|topic| &topic.letters)
     }
 
-    /// Writes a letter to the group's dead-letter topic. Returns `false` if the topic does not exist or does not permit
-    /// it. Then the record is lost, which only the broker's log reports.
+    /// Writes a dead letter to the group's dead-letter topic. Returns `false` if the topic does not exist or does not
+    /// accept dead letters. The record is then lost, which only the broker's log reports.
     pub fn write(&mut self, config: &ShareConfig, mut letter: ShareDeadLetter, record: &Record) -> bool {
         let named = self.0.iter_mut().find(|topic| topic.name == config.dead_letter_topic);
         let Some(topic) = named.filter(|topic| topic.permits && topic.name.starts_with(DEAD_LETTER_PREFIX)) else {

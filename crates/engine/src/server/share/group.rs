@@ -10,7 +10,8 @@ const MAX_MEMBERS: usize = 200;
 /// A subscribed topic, with those of its partitions that have initialized state.
 pub(crate) type ReadyTopic = (Arc<str>, Vec<PartitionId>);
 
-/// A share group. It has no barrier and no revocation: members learn of a new assignment from their next heartbeats.
+/// A share group. It has no synchronisation barrier and no revocation: members learn of a new assignment from their
+/// next heartbeats.
 ///
 /// Partitions are assigned at a heartbeat, but at most once per `group.share.assignment.interval.ms`. A member that
 /// joins in between gets partitions at its second heartbeat, by default 5 s later. So does the first member of a new
@@ -23,7 +24,8 @@ pub struct ShareGroup {
     /// Group epoch and time of the last assignment.
     assignment_epoch: i32,
     assigned_at_us: Option<Micros>,
-    /// Until this time, members of the previous coordinator are accepted, because Kafka's would find them in the log.
+    /// Until this time, members of the previous coordinator are accepted, because Kafka's coordinator would load them
+    /// from its log.
     adopts_until_us: Micros,
     topics: Vec<ReadyTopic>,
     members: Vec<ShareGroupMember>,
@@ -40,13 +42,13 @@ pub struct ShareGroupMember {
     pub topics: Arc<[Arc<str>]>,
     /// The assigned partitions, shared with other members.
     pub assignment: Arc<[PartitionId]>,
-    /// End of the member's session.
+    /// When the member's session expires.
     pub session_until_us: Micros,
 }
 
 impl ShareGroup {
-    /// A group without members. Until `adopts_until_us`, heartbeats with a member epoch are accepted: 0 for a new
-    /// group, the length of a session after a change of coordinator.
+    /// Creates a group without members. Until `adopts_until_us`, it accepts unknown members that already have a member
+    /// epoch. Pass 0 for a new group, or the end of one session timeout after a change of coordinator.
     pub fn new(id: GroupId, adopts_until_us: Micros) -> Self {
         Self {
             id,
@@ -64,7 +66,7 @@ impl ShareGroup {
         &self.id
     }
 
-    /// The group epoch, which starts at 2.
+    /// The group epoch: 0 for a new group, and 2 or more once a member has joined.
     pub fn epoch(&self) -> i32 {
         self.epoch
     }
@@ -79,12 +81,12 @@ impl ShareGroup {
         &self.members
     }
 
-    /// Handles a heartbeat of a member that joins or stays. `ready` has the topics of all members. Returns whether the
-    /// group has changed.
+    /// Handles a heartbeat of a member that joins or stays. `ready` lists the topics that any member subscribes to.
+    /// Returns whether the group epoch has changed.
     ///
     /// # Errors
     /// `UNKNOWN_MEMBER_ID` for a member that was removed, and `FENCED_MEMBER_EPOCH` for an epoch that the group has not
-    /// reached. Such a member has to join again. `GROUP_MAX_SIZE_REACHED`.
+    /// reached. Such a member has to join again. `GROUP_MAX_SIZE_REACHED` if the group is full.
     pub(crate) fn heartbeat(
         &mut self,
         request: &ShareGroupHeartbeatRequest,
@@ -132,7 +134,7 @@ impl ShareGroup {
         Ok(self.epoch != before)
     }
 
-    /// Raises the group epoch. A new group starts with 2, as other groups do.
+    /// Bumps the group epoch. The first bump goes to 2, as in other kinds of group.
     fn raise_epoch(&mut self) {
         self.epoch = self.epoch.saturating_add(1).max(2);
     }
@@ -140,7 +142,7 @@ impl ShareGroup {
     /// Removes a member. Returns whether it was in the group.
     ///
     /// # Errors
-    /// `UNKNOWN_MEMBER_ID` if it was not, and cannot be a member of the previous coordinator.
+    /// `UNKNOWN_MEMBER_ID` for an unknown member, unless it may still be a member from the previous coordinator.
     pub(crate) fn leave(&mut self, member: ShareMember, now: Micros) -> Result<bool, ErrorCode> {
         let before = self.members.len();
         self.members.retain(|known| known.member != member);
@@ -153,7 +155,7 @@ impl ShareGroup {
         Ok(left)
     }
 
-    /// Removes members whose session has expired.
+    /// Removes the members whose session has expired, and returns their nodes.
     pub fn expire(&mut self, now: Micros) -> Vec<NodeId> {
         let gone = self
             .members
@@ -172,7 +174,7 @@ impl ShareGroup {
         known.map_or_else(|| Arc::from([]), |known| known.assignment.clone())
     }
 
-    /// Deals the partitions of each topic to its subscribers.
+    /// Assigns the partitions of each topic to its subscribers.
     fn assign(&mut self, now: Micros) {
         (self.assignment_epoch, self.assigned_at_us) = (self.epoch, Some(now));
         let mut assignments = vec![Vec::new(); self.members.len()];
@@ -190,9 +192,10 @@ impl ShareGroup {
     }
 }
 
-/// The partitions of member `index` of `members`. Partitions are dealt round robin; if there are fewer than members,
-/// they are dealt again, so that every member gets one. Kafka's assignor also keeps previous assignments. That is not
-/// needed here, because a partition need not be revoked before another member reads it.
+/// Returns the partitions of member `index` out of `members`. Partitions are assigned round robin. If there are fewer
+/// partitions than members, they are assigned again, so that every member gets one. Kafka's assignor also keeps
+/// previous assignments. That is not needed here, because a partition need not be revoked before another member reads
+/// it.
 pub(crate) fn simple_assignment(partitions: &[PartitionId], members: usize, index: usize) -> Vec<PartitionId> {
     let deals = partitions.len().max(members);
     let mine = (0..deals).filter(|deal| members > 0 && deal % members == index);

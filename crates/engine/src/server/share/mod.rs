@@ -1,11 +1,11 @@
 //! Share groups (KIP-932), Kafka's queues. Many consumers read a partition together. Its leader gives each record to
 //! one of them at a time, and tracks which records are acquired, finished or available again.
 //!
-//! [`SharePartition`] is this state of one partition (`SharePartition.java`). [`ShareGroup`] is the membership at
-//! the group coordinator (`ShareGroup.java`). `broker/share` and `coordinator/share_shard` pass requests to them, and
-//! `client/share_consumer` is the client.
+//! [`SharePartition`] holds these record states for one partition (`SharePartition.java`). [`ShareGroup`] is the
+//! membership at the group coordinator (`ShareGroup.java`). `broker/share` and `coordinator/share_shard` pass requests
+//! to them, and `client/share_consumer` is the client.
 //!
-//! **Invariant:** neither reads a log or sends messages.
+//! **Invariant:** neither type reads a log or sends messages.
 
 mod call;
 mod config;

@@ -10,22 +10,21 @@ use std::collections::VecDeque;
 /// The state of a record (`SharePartition.RecordState`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordState {
-    /// Any member may acquire it.
+    /// Any member may acquire the record.
     Available,
-    /// A member holds it until its lock expires.
+    /// A member holds the record until its lock expires.
     Acquired,
-    /// The record is finished.
+    /// A member has accepted the record.
     Acknowledged,
-    /// The record is given up, after a rejection or too many deliveries.
+    /// The record is not delivered again, after a rejection or too many deliveries.
     Archived,
 }
 
-/// A record in the window between start and end.
+/// The delivery state of a record between the start offset and the end offset of a share partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SharedRecord {
-    /// The record's state.
     pub state: RecordState,
-    /// Number of deliveries. Counted when it is acquired.
+    /// The number of times the record has been acquired.
     pub delivery_count: u16,
     /// The member that holds the record, or held it last.
     pub member: ShareMember,
@@ -38,7 +37,7 @@ pub struct SharedRecord {
 /// One change of state of some consecutive records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Transition {
-    /// The change.
+    /// The kind of state change.
     pub step: ShareStep,
     /// Offset of the first record.
     pub first: Offset,
@@ -57,7 +56,7 @@ pub struct SharePartition {
     config: ShareConfig,
     leader_epoch: LeaderEpoch,
     start: Offset,
-    /// Start of the window when its state was last written.
+    /// The start offset at the time the state was last written.
     described_start: Option<Offset>,
     records: VecDeque<SharedRecord>,
 }
@@ -65,7 +64,7 @@ pub struct SharePartition {
 /// Limits of an acquisition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AcquireLimits {
-    /// Only records below this offset.
+    /// Only records below this offset may be acquired.
     pub up_to: Offset,
     /// `max.poll.records`.
     pub max_records: u32,
@@ -112,8 +111,8 @@ impl SharePartition {
         self.config = config;
     }
 
-    /// The start offset that tools show: the one in the last written state, before the window moved over the records
-    /// that this state finishes. `None` until a state is written.
+    /// The start offset that Kafka's tools show. It is the start offset in the last written state, before it advanced
+    /// past the records finished by that write. `None` until a state is written.
     pub(crate) fn described_start(&self) -> Option<Offset> {
         self.described_start
     }
@@ -133,7 +132,7 @@ impl SharePartition {
         self.start + self.records.len() as u64
     }
 
-    /// The records in the window, with their offsets.
+    /// The records between the start offset and the end offset, with their offsets.
     pub fn records(&self) -> impl Iterator<Item = (Offset, &SharedRecord)> {
         (self.start..).zip(&self.records)
     }
@@ -147,7 +146,8 @@ impl SharePartition {
         self.start + available.unwrap_or(self.records.len()) as u64
     }
 
-    /// Whether records can be acquired: some are available again, or the window has room (`canAcquireRecords`).
+    /// Whether records can be acquired: some are available again, or the limit on record locks is not reached
+    /// (`canAcquireRecords`).
     pub(crate) fn can_acquire(&self) -> bool {
         self.room() > 0 || self.next_fetch_offset() < self.end()
     }
@@ -156,11 +156,11 @@ impl SharePartition {
         u64::from(self.config.max_record_locks).saturating_sub(self.records.len() as u64)
     }
 
-    /// Acquires records of these batches for `member`: released ones and new ones. No batch is started after
-    /// `max_records`; by default none is split ([`AcquireMode`]).
+    /// Acquires released and new records of the batches in `entries` for `member`. No further batch is started once
+    /// `max_records` is reached, and by default no batch is split ([`AcquireMode`]).
     ///
     /// From half the delivery count limit on, a batch shrinks with each delivery: to a half, a quarter, and finally
-    /// single records. So a poison record is isolated (`acquire`, `throttleRecordsDelivery`).
+    /// single records. This isolates a poison record (`acquire`, `throttleRecordsDelivery`).
     pub fn acquire(
         &mut self,
         member: ShareMember,
@@ -195,8 +195,8 @@ impl SharePartition {
         self.ranges(&acquired)
     }
 
-    /// Archives offsets that have no record: markers, gaps of compaction, and what retention has deleted
-    /// (`SharePartition.updateCacheAndOffsets`). Records that a member holds stay as they are.
+    /// Archives offsets that have no record: transaction markers, compaction gaps, and records deleted by retention
+    /// (`SharePartition.updateCacheAndOffsets`). Acquired records stay as they are.
     pub(crate) fn archive_missing(&mut self, offsets: std::ops::Range<Offset>) {
         if offsets.end <= offsets.start.max(self.start) {
             return;
@@ -431,7 +431,7 @@ impl SharePartition {
         acquired.map(|record| record.locked_until_us).min()
     }
 
-    /// Moves the start of the window over finished records (`maybeUpdateCachedStateAndOffsets`).
+    /// Advances the start offset past acknowledged and archived records (`maybeUpdateCachedStateAndOffsets`).
     fn move_start(&mut self) {
         let is_done = |record: &SharedRecord| matches!(record.state, RecordState::Acknowledged | RecordState::Archived);
         while self.records.front().is_some_and(is_done) {
@@ -480,7 +480,7 @@ impl SharePartition {
         ranges
     }
 
-    /// Only for offsets in the window.
+    /// Returns the record at `offset`, which must be between the start offset and the end offset.
     fn record(&self, offset: Offset) -> &SharedRecord {
         &self.records[(offset - self.start) as usize]
     }

@@ -5,12 +5,12 @@ use crate::wire::AcquireMode;
 
 /// A setting, as Kafka documents it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct KafkaSetting {
-    /// Kafka's name.
+    /// The name of the setting in Kafka.
     pub name: &'static str,
-    /// The default value.
     pub default: &'static str,
-    /// Valid values: `[least,...]`, `[least,...,most]` or a list. `None` if every value of its type is valid.
+    /// The valid values: `[min,...]`, `[min,...,max]` or a list. `None` if every value of the setting's type is valid.
     pub valid: Option<&'static str>,
 }
 
@@ -148,8 +148,9 @@ fn find(all: &'static [KafkaSetting], name: &str) -> Option<&'static KafkaSettin
     all.iter().find(|setting| setting.name == name)
 }
 
-/// The smallest and largest value that brokers allow for a group setting, named without `share.`:
-/// `record.lock.duration.ms`. `broker` returns broker settings that differ from their defaults.
+/// Returns the minimum and maximum that brokers allow for the group setting `of`, which is named without `share.`, as
+/// in `record.lock.duration.ms`. `None` if it has no such bounds. `broker` looks up broker settings that differ from
+/// their defaults.
 pub fn bounds(of: &str, broker: impl Fn(&str) -> Option<u64>) -> Option<(u64, u64)> {
     let bound = |which: &str| {
         let name = ["group.share.", which, ".", of].concat();
@@ -183,10 +184,10 @@ impl KafkaSetting {
     }
 }
 
-/// Checks a group setting against the bounds of the brokers.
+/// Checks a group setting against its valid values and the brokers' bounds.
 ///
 /// # Errors
-/// The reason, where Kafka throws an `InvalidConfigurationException`.
+/// Returns a message in the cases where Kafka throws an `InvalidConfigurationException`.
 pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u64>) -> Result<(), String> {
     let setting = find(OF_GROUPS, name).ok_or_else(|| format!("share groups have no setting {name}"))?;
     setting.check(value)?;
@@ -202,7 +203,7 @@ pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u
 /// Checks a setting of a share consumer.
 ///
 /// # Errors
-/// The reason, where Kafka throws a `ConfigException`.
+/// Returns a message in the cases where Kafka throws a `ConfigException`.
 pub fn check_of_client(name: &str, value: &str) -> Result<(), String> {
     if REFUSED_BY_CLIENTS.contains(&name) {
         return Err(format!("{name} cannot be set for a share consumer"));
@@ -212,7 +213,7 @@ pub fn check_of_client(name: &str, value: &str) -> Result<(), String> {
 }
 
 impl AcquireMode {
-    /// Parses Kafka's name, ignoring case.
+    /// Parses a value of `share.acquire.mode`, ignoring case.
     pub fn named(name: &str) -> Option<Self> {
         match name.to_ascii_lowercase().as_str() {
             "batch_optimized" => Some(AcquireMode::BatchOptimized),

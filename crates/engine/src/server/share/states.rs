@@ -8,7 +8,8 @@ use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap
 #[derive(Debug, Clone, Default)]
 pub struct ShareStates {
     all: ShortMap<(PartitionId, GroupId), ShareState>,
-    /// Groups that an administrator has created by setting their offsets. They stay when those are deleted.
+    /// The groups that an administrator has created by setting their offsets. Such a group remains when its offsets are
+    /// deleted.
     created: Vec<GroupId>,
     /// The states that an administrator has changed, and that their leaders may still have in their caches.
     pub(crate) altered: Vec<(PartitionId, GroupId)>,
@@ -21,14 +22,14 @@ pub struct ShareStates {
 pub struct ShareState {
     /// Epoch of the leader that wrote the state.
     leader_epoch: LeaderEpoch,
-    /// Where the group started to read. `None` if it has never read the partition.
+    /// The offset at which the group started to read. `None` if it has never read the partition.
     began: Option<Offset>,
     /// The start offset that tools show: see [`SharePartition::described_start`].
     described_start: Option<Offset>,
-    /// All earlier records are finished.
+    /// The share-partition start offset: all earlier records are acknowledged or archived.
     pub(super) start: Offset,
-    /// State and delivery count of the following records. Acquired records are written as available,
-    /// without the current delivery.
+    /// The state and delivery count of each record from `start` on. Acquired records are written as available, without
+    /// counting the current delivery.
     pub(super) records: Vec<(RecordState, u16)>,
 }
 
@@ -39,12 +40,13 @@ pub struct ShareOffsets {
     pub start: Offset,
     /// `LAG`: number of unfinished records.
     pub lag: u64,
-    /// `LEADER-EPOCH`: that of the last write.
+    /// `LEADER-EPOCH`: the leader epoch of the last write of the state.
     pub leader_epoch: LeaderEpoch,
 }
 
 impl ShareStates {
-    /// InitializeShareGroupState: prepares the group's state of the partition. Returns whether it had one before.
+    /// Handles InitializeShareGroupState: creates the group's state of the partition. Returns whether the state already
+    /// existed.
     pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) -> bool {
         let key = (partition, group.clone());
         let had_one = self.all.contains_key(&key);
@@ -57,13 +59,13 @@ impl ShareStates {
         self.all.keys().map(|(_, group)| group).chain(&self.created)
     }
 
-    /// Whether [`ShareStates::groups`] has the name.
+    /// Whether a group of this name is among [`ShareStates::groups`].
     pub(crate) fn has_group(&self, name: &str) -> bool {
         self.groups().any(|known| **known == *name)
     }
 
-    /// WriteShareGroupState. Returns `false` if a newer leader has fenced the writer
-    /// (`FENCED_LEADER_EPOCH`, `ShareCoordinatorShard.maybeGetWriteStateError`).
+    /// Handles WriteShareGroupState. Returns `false` if a newer leader has fenced the writer (`FENCED_LEADER_EPOCH`,
+    /// `ShareCoordinatorShard.maybeGetWriteStateError`).
     pub fn write(&mut self, partition: PartitionId, group: &GroupId, shared: &SharePartition) -> bool {
         let state = self.all.or_default((partition, group.clone()));
         if shared.leader_epoch() < state.leader_epoch {
@@ -83,7 +85,8 @@ impl ShareStates {
         true
     }
 
-    /// Where the group started to read the partition (`share.auto.offset.reset`); `None` before that.
+    /// Returns the offset at which the group started to read the partition (`share.auto.offset.reset`). `None` if it
+    /// has not started yet.
     pub fn began(&self, partition: PartitionId, group: &GroupId) -> Option<Offset> {
         self.all.get(&(partition, group.clone()))?.began
     }
@@ -100,7 +103,8 @@ impl ShareStates {
         record.is_some_and(|(state, _)| matches!(state, RecordState::Acknowledged | RecordState::Archived))
     }
 
-    /// ReadShareGroupState by the leader of this epoch. `None` if the group has never read the partition.
+    /// Handles ReadShareGroupState from the leader of `leader_epoch`. Returns `None` if the group has never read the
+    /// partition.
     ///
     /// # Errors
     /// `FENCED_LEADER_EPOCH` if there is a newer leader (`ShareCoordinatorShard.maybeGetReadStateError`).
@@ -137,8 +141,8 @@ impl ShareStates {
         own.map(|(partition, _)| *partition)
     }
 
-    /// Sets start offsets, and deletes the state of partitions without one, as if the group had never read them. That
-    /// creates a group that does not exist.
+    /// Sets the group's start offsets, and creates the group if it does not exist. An offset of `None` deletes the
+    /// partition's state, as if the group had never read it.
     pub(crate) fn alter(&mut self, group: &GroupId, offsets: &[(PartitionId, Option<Offset>)]) {
         if !self.created.contains(group) {
             self.created.push(group.clone());
@@ -157,7 +161,7 @@ impl ShareStates {
         }
     }
 
-    /// Deletes all that is stored of a group.
+    /// Deletes all stored state of a group.
     pub(crate) fn delete_group(&mut self, group: &GroupId) {
         let all: Vec<_> = self.partitions_of(group).map(|partition| (partition, None)).collect();
         self.alter(group, &all);

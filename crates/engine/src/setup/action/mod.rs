@@ -2,7 +2,8 @@
 //! reader and writer. The table of commands has the patterns ([`ActionForm`]); this module reads and writes the values
 //! in them.
 //!
-//! Links write a record sent by hand in another form, because key and text must be kept apart there.
+//! Links use a different form for a record that the user sends manually, because they must keep its key and value
+//! apart.
 
 use super::decimal::{self, shorten};
 use super::nodes::{parse_node, parse_node_set, too_high};
@@ -20,7 +21,7 @@ use crate::wire::KafkaVersion;
 ///
 /// Returns a message with the mistake and, if there is one, the most likely correction.
 pub fn parse_action(text: &str) -> Result<Command, String> {
-    // A trailing line end distinguishes one key with a comma from two keys.
+    // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
     let text = text.trim_start().trim_end_matches(' ');
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
     if let Some((of, action)) = name.split_once('/') {
@@ -90,7 +91,7 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     }
     let places = || words.iter().map(|word| word.split(':').count());
     let (least, most) = (places().min().unwrap_or(1), places().max().unwrap_or(1));
-    // If the forms differ in length, the values that all of them begin with are not counted.
+    // If the forms differ in length, the message does not count the leading values that all of them share.
     let first = if least == most { 0 } else { least - 1 };
     let (places, found) = (most - first, rest.split(':').count().saturating_sub(first).max(1));
     format!("it takes {places} values with colons between, not {found}")
@@ -104,8 +105,8 @@ pub fn meant(text: &str) -> Option<&'static str> {
     nearest(name, forms.chain(live.map(|setting| setting.name)).chain(["send"]))
 }
 
-/// Writes an action, so that [`parse_action`] reads it again. Returns `None` for a record sent by hand, unless its
-/// partition is given and no colon is ambiguous.
+/// Writes an action, so that [`parse_action`] reads it again. Returns `None` for a manually sent record that has no
+/// explicit partition, or has a colon that would be ambiguous.
 #[must_use]
 pub fn write_action(command: &Command) -> Option<String> {
     match command {

@@ -94,7 +94,7 @@ macro_rules! setting {
     };
 }
 
-/// Makes the constants of each struct, and the list of all of them.
+/// Declares the `Setting` constants of each config struct, and the list of all of them.
 macro_rules! catalogue {
     ($($lines:ident $part:tt,)+) => {
         $($lines!($part);)+

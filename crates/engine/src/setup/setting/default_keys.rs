@@ -1,4 +1,4 @@
-//! The keys of a topic that has traffic, and whose settings name no keys.
+//! The default keys for a topic that has traffic but no configured keys.
 
 use super::Setting;
 use crate::setup::Setup;

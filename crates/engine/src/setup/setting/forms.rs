@@ -17,7 +17,7 @@ pub const MAX_KEYS: usize = 10_000;
 pub const MAX_KEY_BYTES: usize = 256;
 /// Maximum weight of a key.
 const MAX_WEIGHT: u64 = 1_000_000_000;
-/// Maximum length of the name of a key's second part, in bytes.
+/// The maximum length of the name of the second part of a compound key, in bytes.
 const MAX_PART_BYTES: usize = 64;
 /// Maximum length of the prefix of a `group.instance.id`, in bytes. With a number appended, it stays within Kafka's
 /// limit of 249.
@@ -120,14 +120,14 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = &str> {
 /// Writes a list, so that [`lines`] returns the same parts.
 fn write_lines(parts: &[String]) -> String {
     if parts.iter().any(|part| part.contains(',')) {
-        // A trailing line end distinguishes one key with a comma from two keys.
+        // A trailing newline distinguishes one key that contains a comma from two keys.
         parts.iter().flat_map(|part| [part.as_str(), "\n"]).collect()
     } else {
         parts.join(",")
     }
 }
 
-/// Keys. Duplicates are dropped.
+/// A list of keys. Duplicates are dropped.
 impl Written for Vec<String> {
     const ALLOWED: &'static str = "at most 10 000 keys";
 
@@ -205,7 +205,7 @@ impl Written for KeyRule {
                                    in ms), compound:region:6 or compound:user:1000:zipf:1";
 
     fn read(text: &str) -> Result<Self, String> {
-        // A trailing line end distinguishes one key with a comma from two keys.
+        // Keep a trailing newline: it distinguishes one key that contains a comma from two keys.
         let text = text.trim_start().trim_end_matches(' ');
         let wrong = || wrong(Self::ALLOWED, text);
         let (name, rest) = text.split_once(':').unwrap_or((text, ""));
@@ -267,7 +267,8 @@ impl Written for KeyRule {
     }
 }
 
-/// Reads a number of keys from 1 to `most`. Returns `None` if the text is not a number.
+/// Parses a number of keys per subject. Returns `None` if the text is not a number, and an error if it is not between 1
+/// and `most`.
 fn count(text: &str, most: u32) -> Option<Result<u32, String>> {
     let number = decimal::parse(text.trim(), 0).ok()?;
     let fits = u32::try_from(number).ok().filter(|n| (1..=most).contains(n));
@@ -346,7 +347,7 @@ impl Written for Vec<SendLimit> {
     }
 }
 
-/// Partitioners, assigned to the producers in turn.
+/// A list of partitioners, assigned to the producers round robin.
 impl Written for Vec<PartitionerClass> {
     const ALLOWED: &'static str = PartitionerClass::ALLOWED;
 

@@ -4,11 +4,11 @@ use super::{ScopedSetting, Setting};
 use crate::client::defaults::ClientLibrary;
 use crate::setup::Setup;
 
-/// The settings from which others follow.
+/// The settings on which a client library's other defaults depend.
 const CAUSES: [&str; 3] = ["producer.client", "enable.idempotence", "transactional.id"];
 
-/// Sets what follows from the `chosen` settings, which are applied already. A value stays if it is chosen, too, or if
-/// it is not the library's default.
+/// Applies the library defaults that follow from the `chosen` settings, which must already be applied. Keeps values
+/// that were chosen explicitly, or that differ from the library's default.
 pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), String> {
     let is_chosen = |name: &str, topic: usize| {
         let mut named = chosen.iter().filter(|(scoped, _)| scoped.setting.name == name);
@@ -28,7 +28,7 @@ pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setu
         }
     }
     for &(setting, value, topic) in &changes {
-        // A topic gets no value of its own while all topics can share one.
+        // If all topics get the same value, set it for all of them instead of overriding it per topic.
         let sharing = setting.reached(None, setup);
         let is_shared =
             sharing.contains(&topic) && sharing.iter().all(|other| changes.contains(&(setting, value, *other)));

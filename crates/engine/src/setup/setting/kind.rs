@@ -37,9 +37,9 @@ pub enum Area {
     Group,
     /// Transactions, and applications that write results.
     Transactions,
-    /// Applications with a state.
+    /// Stateful stream applications.
     Streams,
-    /// The systems around Kafka, and how it is run.
+    /// The systems around Kafka, and the operation of the cluster.
     Systems,
     /// The models of other message brokers.
     OtherBrokers,
@@ -51,28 +51,19 @@ pub enum Area {
 
 /// The kind of a setting's values.
 #[derive(Debug, Clone, Copy)]
+#[allow(missing_docs)] // Plain data.
 pub enum SettingKind {
     /// A whole number.
-    Number {
-        /// Minimum.
-        min: u64,
-        /// Maximum.
-        max: u64,
-    },
+    Number { min: u64, max: u64 },
     /// Milliseconds, written with up to three decimals.
-    Millis {
-        /// Minimum, in microseconds.
-        min_us: Micros,
-        /// Maximum, in microseconds.
-        max_us: Micros,
-    },
+    Millis { min_us: Micros, max_us: Micros },
     /// `true` or `false`.
     Switch,
     /// One of these words.
     Choice(&'static [&'static str]),
     /// Distribution of keys: `uniform`, `zipf:1` or `hot:60`.
     Distribution,
-    /// A text with its own form.
+    /// A text with its own syntax, such as `salt:8`.
     Form(SettingForm),
     /// A list of keys, separated by line ends or commas.
     Keys,
@@ -80,7 +71,7 @@ pub enum SettingKind {
     Name,
 }
 
-/// A form of text, such as `salt:8` or `workers:3`.
+/// The syntax of a structured setting value, such as `salt:8` or `workers:3`.
 #[derive(Debug, Clone, Copy)]
 pub struct SettingForm {
     /// Description of the allowed values, worded to follow *must be*.
@@ -184,7 +175,7 @@ pub(super) fn wrong(allowed: &str, text: &str) -> String {
     format!("must be {allowed}, not {shown}")
 }
 
-/// Writes milliseconds. Only whole numbers can be long enough to need spaces.
+/// Formats a duration in milliseconds. Only whole numbers can be long enough to need digit grouping.
 fn grouped_millis(us: Micros) -> String {
     if us.is_multiple_of(1000) {
         grouped_ascii(us / 1000)
@@ -193,7 +184,7 @@ fn grouped_millis(us: Micros) -> String {
     }
 }
 
-/// Kafka's rule for topic names (`Topic.validate`), which is used for group names, too.
+/// Whether the text is a legal topic name (`Topic.validate`). The rule is used for group names, too.
 pub(crate) fn is_legal_name(text: &str) -> bool {
     is_group_name(text) && text != "." && text != ".."
 }
@@ -249,7 +240,7 @@ macro_rules! texts {
 }
 texts!(String, Arc<str>);
 
-/// Implements [`Field`] for choices, in the order of the setting's words.
+/// Implements [`Field`] for choices. The values are listed in the same order as the setting's options.
 macro_rules! choices {
     ($($type:ty: $($value:expr),+;)+) => {$(
         impl Field for $type {
@@ -294,7 +285,7 @@ choices! {
         Some(PulsarSubscription::KeyShared);
 }
 
-/// Implements [`Field`] for choices whose words are the names of all variants, in their order.
+/// Implements [`Field`] for choices whose options are the names of all variants of an enum, in order.
 macro_rules! variants {
     ($($type:ty),+) => {$(
         impl Field for $type {
@@ -326,7 +317,7 @@ variants!(
     ServiceWrites
 );
 
-/// Implements [`Field`] for a topic's own value of a default of the cluster. Without one, it is an empty text.
+/// Implements [`Field`] for a topic's override of a cluster default. No override reads as an empty text.
 macro_rules! optional {
     ($($type:ty),+) => {$(
         impl Field for Option<$type> {

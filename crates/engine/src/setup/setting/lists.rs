@@ -99,7 +99,7 @@ impl Written for MoreTopics {
     }
 }
 
-/// All topics but the first. A topic that stays in the list keeps its settings.
+/// The `more.topics` setting: all topics but the first. A topic that stays in the list keeps its settings.
 impl Field for List<TopicSetup> {
     fn get(&self) -> SettingValue {
         SettingValue::Text(list(&mut self[1..].iter().map(|topic| topic.name.clone())))
@@ -122,11 +122,11 @@ impl Field for List<TopicSetup> {
 pub(super) struct MoreGroup {
     name: String,
     consumers: u8,
-    /// `None` if it is inherited.
+    /// The processing time per record. `None` if it is inherited.
     processing_us: Option<Micros>,
 }
 
-/// All groups but the first. A group that stays in the list keeps its other settings.
+/// The `more.groups` setting: all groups but the first. A group that stays in the list keeps its other settings.
 impl Field for List<GroupSetup> {
     fn get(&self) -> SettingValue {
         let entries = self[1..].iter().map(|group| MoreGroup {

@@ -1,4 +1,4 @@
-//! The written forms of a log's settings, of the producers' clocks, and of `auto.offset.reset`.
+//! The text forms of the log settings, of the producers' clocks, and of `auto.offset.reset`.
 
 use super::forms::{Written, each, list};
 use super::kind::wrong;
@@ -8,7 +8,7 @@ use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio, Signed};
 use crate::setup::{Limits, decimal};
 use crate::wire::OffsetSpec;
 
-/// Kafka's own way to say "never" is the largest number.
+/// The values that mean no limit: -1, and the largest number, which is how Kafka says "never".
 const NO_LIMIT: [&str; 2] = ["-1", "9223372036854775807"];
 
 impl Written for CleanupPolicy {
@@ -52,7 +52,7 @@ impl Written for MaxBytes {
     const ALLOWED: &'static str = "a number of bytes, or -1 for no limit";
 
     fn read(text: &str) -> Result<Self, String> {
-        // Kafka takes any negative number.
+        // Kafka treats any negative number as no limit.
         let negative = text.trim().strip_prefix('-');
         let bytes = decimal::parse(negative.unwrap_or(text.trim()), 0).map_err(|_| wrong(Self::ALLOWED, text))?;
         Ok(Self(negative.is_none().then_some(bytes)))
@@ -111,7 +111,7 @@ impl Written for Ratio {
     }
 }
 
-/// Clocks, assigned to the producers in turn.
+/// A list of clocks, assigned to the producers round robin.
 impl Written for Vec<ProducerClock> {
     const ALLOWED: &'static str =
         "right, seconds, microseconds, or milliseconds as in ahead:60000 and behind:60000; several with commas";

@@ -40,13 +40,13 @@ pub struct Setting {
     pub area: Area,
     /// The allowed values.
     pub kind: SettingKind,
-    /// Description, with the cost of changing the setting.
+    /// The help text, which also says what changing the setting costs.
     pub about: &'static str,
-    /// Position in lists.
+    /// The sort key that orders the setting in lists.
     place: u16,
-    /// Whether the field is one of the run, of each topic, or of each group.
+    /// Whether the setting's field belongs to the run, to each topic, or to each group.
     home: Scope,
-    /// Whether a value without a name in front is for all topics or groups, and not only for the first.
+    /// Whether a value without a name prefix applies to all topics or groups, and not only to the first.
     is_inherited: bool,
     field: FieldOf,
     field_mut: FieldOfMut,
@@ -54,13 +54,13 @@ pub struct Setting {
     per_topic: Option<(FieldOf, FieldOfMut)>,
     /// Accessors for a value that is not stored in the field itself.
     via: Option<Via>,
-    /// Updates other fields that depend on this one.
+    /// A hook that updates dependent fields after the setting is applied.
     then: Option<fn(&mut Setup)>,
     live: Option<Live>,
     preset: Option<Preset>,
 }
 
-/// Gives the names and values of the other settings that a value stands for.
+/// Maps a value of a setting to the names and values of the other settings that it also sets.
 type Preset = fn(&str) -> Vec<(&'static str, &'static str)>;
 
 /// Finds a field, given the index of its topic or group, or `None` for their defaults.
@@ -78,7 +78,7 @@ struct Via {
 struct Live {
     /// Returns the value that a command sets, or `None` for other commands.
     value: fn(&Command) -> Option<&dyn Field>,
-    /// Creates the command that sets the value of this setup.
+    /// Creates the command that sets the setting to its value in the given setup.
     command: fn(&Setup, Option<usize>) -> Command,
 }
 
@@ -151,7 +151,7 @@ impl Setting {
         }
     }
 
-    /// Whether each topic or each group can have a value of its own.
+    /// Returns whether the setting has one value for the whole run, for each topic, or for each group.
     #[must_use]
     pub fn scope(&self) -> Scope {
         if self.per_topic.is_some() {
@@ -161,7 +161,7 @@ impl Setting {
         }
     }
 
-    /// Whether a value without a name in front is for all topics or groups that have none of their own.
+    /// Whether a value without a name prefix applies to all topics or groups that do not override it.
     #[must_use]
     pub fn is_inherited(&self) -> bool {
         self.is_inherited
@@ -172,10 +172,11 @@ impl Setting {
         catalogue::all().iter().copied()
     }
 
-    /// Returns the setting with a name from a text. Code names a setting by its constant, such as [`Setting::ACKS`].
+    /// Looks up a setting by its name, for parsing text. Code refers to a setting by its constant, such as
+    /// [`Setting::ACKS`].
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Setting> {
-        // Older links and files have another name for this one.
+        // Older links and files use a different name for `kafka.streams`.
         let name = if name == "join.check.partitions" {
             "kafka.streams"
         } else {
@@ -184,7 +185,8 @@ impl Setting {
         Self::all().find(|setting| setting.name == name)
     }
 
-    /// Whether older links and files set it for a group. It then holds for the first topic that the group reads.
+    /// Whether older links and files give this setting for a group. Such a value applies to the first topic that the
+    /// group reads.
     #[must_use]
     pub fn was_of_group(&self) -> bool {
         matches!(self.name, "late.percent" | "late.ms")
@@ -215,7 +217,7 @@ impl Setting {
         self.apply_to(None, value, setup)
     }
 
-    /// Sets the value for the topic or group with that index, or else as [`Setting::apply`] does.
+    /// Sets the value for the topic or group at index `only`. With `None`, acts like [`Setting::apply`].
     fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
             (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
@@ -251,14 +253,15 @@ impl Setting {
         self.preset.and_then(of_value).unwrap_or_default()
     }
 
-    /// Returns whether this value sets `other`, too, as `producer.client=sarama` sets `acks`. Beside such a value,
-    /// `other` must be written down even if it has its default.
+    /// Returns whether this value also sets `other`, as `producer.client=sarama` sets `acks`. Along with such a value,
+    /// `other` must be written out even if it has its default.
     #[must_use]
     pub fn also_sets(&self, value: &str, other: &Setting) -> bool {
         self.stands_for(value).iter().any(|(name, _)| *name == other.name)
     }
 
-    /// The indexes of the topics or groups that take a value. `only` is the one that is named in front of it.
+    /// Returns the indexes of the topics or groups that a value applies to. `only` is the one that its name prefix
+    /// selects, if any.
     fn reached(&self, only: Option<usize>, setup: &Setup) -> Vec<usize> {
         if only.is_some() || !self.is_inherited {
             return vec![only.unwrap_or(0)];
@@ -274,7 +277,8 @@ impl Setting {
         self.read_of(None, setup)
     }
 
-    /// Returns the value of the topic or group with that index, or else the value without a name in front.
+    /// Returns the value for the topic or group at `index`. With `None`, returns the value that applies without a name
+    /// prefix.
     pub fn read_of(&self, index: Option<usize>, setup: &Setup) -> String {
         let own = index
             .zip(self.per_topic)
@@ -286,7 +290,7 @@ impl Setting {
         })
     }
 
-    /// Returns whether it was set by name for the topic or group with that index.
+    /// Whether the setting was set by name for the topic or group at `index`.
     #[must_use]
     pub fn is_overridden(&self, setup: &Setup, index: usize) -> bool {
         match self.scope() {
@@ -296,7 +300,8 @@ impl Setting {
         }
     }
 
-    /// Returns whether a topic or group has a value that it would not get from a setting without a name.
+    /// Whether the topic or group at `index` has its own value, which it would not get from the setting without a name
+    /// prefix.
     pub fn is_own(&self, setup: &Setup, index: usize) -> bool {
         let usual = if self.is_inherited || index == 0 {
             self.read(setup)
@@ -322,7 +327,7 @@ impl Setting {
     ///
     /// # Errors
     ///
-    /// The same as for [`Setting::apply`].
+    /// Returns a message with the allowed values if `value` is not one of them, as [`Setting::apply`] does.
     pub fn canonical(&self, value: &str) -> Result<String, String> {
         self.parse(value).map(|value| self.kind.write(value))
     }
@@ -376,7 +381,7 @@ impl Setting {
     }
 }
 
-/// The name, for lists of properties that also have settings which only a real Kafka knows.
+/// Gives the setting's name, so that a list of properties can mix settings with names that only real Kafka knows.
 impl AsRef<str> for Setting {
     fn as_ref(&self) -> &str {
         self.name

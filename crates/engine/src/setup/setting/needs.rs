@@ -5,11 +5,12 @@ use crate::base::System;
 use crate::client::defaults::ClientLibrary;
 use crate::setup::{Scope, Setup};
 
-/// Settings that depend on a switch. No switch is live, so a setting without effect has none in the whole run.
+/// Settings that have an effect only if another setting, the switch, enables them. No switch can change during a run,
+/// so the check holds for the whole run.
 struct Need {
-    /// Names, or the beginning of names if it ends with a dot.
+    /// The names of the dependent settings. An entry that ends with a dot is a prefix.
     settings: &'static [&'static str],
-    /// The name of the switch.
+    /// The name of the setting that enables the dependent settings.
     switch: &'static str,
     /// The values of the switch with which the settings have no effect.
     off: &'static [&'static str],
@@ -133,7 +134,7 @@ const NEEDS: &[Need] = &[
     need(&["pulsar."], "pulsar.subscription", &["off"]),
 ];
 
-/// A setting that depends on several others, none of which is live.
+/// A setting whose effect depends on several other settings, none of which can change during a run.
 struct Condition {
     setting: &'static str,
     /// The end of the sentence "It has no effect …".
@@ -200,7 +201,8 @@ impl ScopedSetting {
         }
     }
 
-    /// The value of the switch, if it is off for each topic or group that takes this setting.
+    /// Returns the value of the enabling setting (`need.switch`), if it disables this setting for every topic or group
+    /// that this setting applies to.
     fn value_that_is_off(&self, need: &Need, setup: &Setup) -> Option<String> {
         let switch = Setting::find(need.switch)?;
         let indexes: Vec<usize> = match switch.scope() {
@@ -217,7 +219,8 @@ impl ScopedSetting {
     }
 }
 
-/// The settings of a setup that have no effect, each with the reason. The defaults of a library do not count.
+/// Returns the settings of a setup that have no effect, each with the reason. The defaults of a client library are not
+/// reported.
 #[must_use]
 pub fn settings_without_effect(setup: &Setup) -> Vec<(ScopedSetting, String)> {
     let mut found = Vec::new();

@@ -1,4 +1,4 @@
-//! The text forms of the settings of other brokers.
+//! The text forms of the settings of other message brokers, such as RabbitMQ.
 
 use super::forms::Written;
 use super::kind::{SettingForm, SettingKind, wrong};

@@ -1,4 +1,4 @@
-//! The written forms of the settings for retries and dead letters.
+//! The text forms of the settings for retries and dead letters.
 
 use super::Setting;
 use super::forms::Written;
@@ -6,7 +6,7 @@ use super::kind::wrong;
 use crate::apps::application::{ProducerOverrides, RetryRecordLimit};
 use crate::setup::decimal;
 
-/// The settings that a producer of copies can have for itself.
+/// The settings that the producer of retry records and dead letters can override.
 const OVERRIDABLE: [&str; 11] = [
     "acks",
     "batch.size",

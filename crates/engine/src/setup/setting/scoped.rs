@@ -12,10 +12,10 @@ use tiny_sort::stable::sort_by_key;
 
 /// A setting, and the topic or group that it is set for.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ScopedSetting {
-    /// The setting.
     pub setting: &'static Setting,
-    /// The name of the topic or group. `None` is for all that inherit the setting, or for the first if it is
+    /// The name of the topic or group. `None` means all that inherit the setting, or the first one if the setting is
     /// not inherited.
     pub of: Option<String>,
 }
@@ -27,7 +27,7 @@ impl From<&'static Setting> for ScopedSetting {
 }
 
 impl Setting {
-    /// This setting, for the topic or group with that name.
+    /// Returns this setting scoped to the topic or group called `name`.
     #[must_use]
     pub fn of(&'static self, name: &str) -> ScopedSetting {
         ScopedSetting {
@@ -47,11 +47,11 @@ impl fmt::Display for ScopedSetting {
 }
 
 impl ScopedSetting {
-    /// Reads `acks` or `payments/acks`.
+    /// Parses `acks` or `payments/acks`.
     ///
     /// # Errors
     ///
-    /// Returns a message if there is no such setting, or if no topic or group can have it for itself.
+    /// Returns a message if there is no such setting, or if it cannot be set for a single topic or group.
     pub fn named(text: &str) -> Result<Self, String> {
         let Some((of, name)) = text.split_once('/') else {
             return Setting::named(text).map(Self::from);
@@ -73,18 +73,18 @@ impl ScopedSetting {
         })
     }
 
-    /// Sorts settings in the order in which they are applied: those without a name first, because they create the
-    /// topics and groups.
+    /// Returns the sort key for the order in which settings are applied. Settings without a name prefix come first,
+    /// because they create the topics and groups.
     #[must_use]
     pub fn order(&self) -> (Option<String>, u16) {
         (self.of.clone(), self.setting.place)
     }
 
-    /// The index of its topic or group; `None` without a name.
+    /// Returns the index of the topic or group that the setting is for. `None` if the setting has no name prefix.
     ///
     /// # Errors
     ///
-    /// Returns a message if the setup has none of that name.
+    /// Returns a message if the setup has no topic or group of that name.
     pub fn index(&self, setup: &Setup) -> Result<Option<usize>, String> {
         let scope = self.setting.scope();
         let read_by = |name: &str| {
@@ -102,12 +102,13 @@ impl ScopedSetting {
     ///
     /// # Errors
     ///
-    /// Those of [`Setting::apply`] and of [`ScopedSetting::index`].
+    /// Returns the errors of [`Setting::apply`] and [`ScopedSetting::index`].
     pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
         self.setting.apply_to(self.index(setup)?, value, setup)
     }
 
-    /// The value in `setup`. For a topic or group that is not there, the value that a new one would have.
+    /// Returns the value in `setup`. For a topic or group that does not exist, returns the value that a new one would
+    /// have.
     #[must_use]
     pub fn read(&self, setup: &Setup) -> String {
         match self.index(setup) {
@@ -117,11 +118,11 @@ impl ScopedSetting {
         }
     }
 
-    /// The command that changes it during a run.
+    /// Returns the command that changes the setting during a run.
     ///
     /// # Errors
     ///
-    /// Those of [`Setting::command`].
+    /// Returns the errors of [`Setting::command`].
     pub fn command(&self, value: &str) -> Result<Command, String> {
         let command = self.setting.command(value)?;
         Ok(match &self.of {
@@ -130,7 +131,8 @@ impl ScopedSetting {
         })
     }
 
-    /// The value that a command gives it. `None` if the command changes something else, or another topic or group.
+    /// Returns the value that `command` gives this setting. `None` if the command changes something else, or is for
+    /// another topic or group.
     #[must_use]
     pub fn value_of(&self, command: &Command, setup: &Setup) -> Option<String> {
         let (name, value) = match command.split() {
@@ -143,7 +145,7 @@ impl ScopedSetting {
         (name.unwrap_or(first) == self.of.as_deref().unwrap_or(first)).then_some(value)
     }
 
-    /// Returns whether the scenario's script changes it during the run.
+    /// Whether the scenario's script changes this setting during the run.
     #[must_use]
     pub fn is_scripted(&self, setup: &Setup) -> bool {
         setup
@@ -152,13 +154,13 @@ impl ScopedSetting {
             .any(|(_, command)| self.is_changed_by(command, setup))
     }
 
-    /// The indexes of the topics or groups that take its value.
+    /// Returns the indexes of the topics or groups that this setting applies to.
     pub(super) fn reached(&self, setup: &Setup) -> Vec<usize> {
         self.index(setup)
             .map_or(Vec::new(), |index| self.setting.reached(index, setup))
     }
 
-    /// Returns whether a command changes it, for any of the topics or groups that take its value.
+    /// Whether `command` changes this setting for any of the topics or groups that it applies to.
     fn is_changed_by(&self, command: &Command, setup: &Setup) -> bool {
         if self.of.is_some() {
             return self.value_of(command, setup).is_some();
@@ -168,8 +170,8 @@ impl ScopedSetting {
         self.setting.value_of(action).is_some() && addressee.is_some_and(|index| self.reached(setup).contains(&index))
     }
 
-    /// Sets the value for the whole run. The script loses its changes of this setting, and its commands for topics and
-    /// groups that are gone afterwards.
+    /// Sets the value for the whole run. Removes the script's commands that change this setting, and those for topics
+    /// and groups that no longer exist afterwards.
     fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
         let scope = self.setting.scope();
         if self.of.is_none() && self.reached(setup).is_empty() {

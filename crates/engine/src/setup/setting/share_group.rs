@@ -6,7 +6,8 @@ use crate::server::share::settings::check_of_group;
 use crate::wire::{AdminRequest, IsolationLevel, MetadataImage, OffsetSpec, ShareConfig};
 
 impl ShareConfig {
-    /// The request that gives a share group these defaults with its own configs.
+    /// Returns the request that configures a share group with these defaults, overridden by the group's own configs in
+    /// `image`.
     pub(crate) fn request_for(&self, group: &str, image: &MetadataImage) -> AdminRequest {
         let mut config = self.clone();
         for (name, value) in image.configs.of(&["groups/", group].concat()) {

@@ -12,7 +12,7 @@ impl Setting {
         LABELS.iter().any(|(name, _)| *name == self.name)
     }
 
-    /// The name to show: Kafka's name, or plain words if only the simulator has the setting.
+    /// Returns the name to show: Kafka's name, or a descriptive label if only the simulator has the setting.
     #[must_use]
     pub fn label(&self) -> &'static str {
         let row = LABELS.iter().find(|(name, _)| *name == self.name);

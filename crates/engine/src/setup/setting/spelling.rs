@@ -26,7 +26,7 @@ const SIZES: [(&str, u64); 5] = [
     ("B", 1),
 ];
 
-/// Converts `text` to the notation of the catalogue. Returns other texts unchanged.
+/// Converts `text` from another program's notation to that of the settings catalogue. Returns any other text unchanged.
 pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
     let other = match setting.kind {
         SettingKind::Choice(words) if setting.name == "replica.selector.class" => {
@@ -43,7 +43,7 @@ pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
     other.map_or(Cow::Borrowed(text), Cow::Owned)
 }
 
-/// Finds a word. Like Kafka, ignores case and reads -1 as `all`.
+/// Finds the option that matches `text`. Like Kafka, ignores case and reads -1 as `all`.
 fn choice(words: &[&'static str], text: &str) -> Option<&'static str> {
     let text = if text == "-1" { "all" } else { text };
     words.iter().find(|word| word.eq_ignore_ascii_case(text)).copied()

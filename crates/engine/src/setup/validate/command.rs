@@ -10,7 +10,7 @@ use crate::wire::UpgradeType;
 use partitura_format::grouped_ascii;
 use std::collections::BTreeSet;
 
-/// Maximum size of the value of a record that is sent by hand, in bytes.
+/// The maximum size of the value of a record that the user sends manually, in bytes.
 pub(crate) const MAX_SENT_BYTES: usize = 1_000;
 
 /// Checks whether the values of a command are within their limits.
@@ -143,12 +143,12 @@ fn beyond_limit(command: &Command) -> Option<String> {
     })
 }
 
-/// Checks whether its topic and its nodes exist, and whether there is room for the keys that it creates. Any consumer
+/// Checks that the command's topic and nodes exist, and that the keys it creates stay within the limit. Any consumer
 /// number up to the maximum is valid, because consumers can be added and removed.
 ///
 /// # Errors
 ///
-/// Returns the missing node, or the number of keys if there are too many.
+/// Returns a problem that names the missing node, or the number of keys if there are too many.
 pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     let (name, command) = command.split();
     let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
@@ -211,8 +211,8 @@ fn check_rack(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     problem(["racks"], format!("{action}: {wrong}"))
 }
 
-/// Checks whether all nodes of the command have a number from 1 to `have`. If `is_none_of` is empty, the message names
-/// the command.
+/// Checks that each node of the command has a number from 1 to `have(node)`. `is_none_of` is the message text between
+/// the node and the valid range. If it is empty, the message quotes the command instead.
 fn no_higher_than(
     command: &Command,
     is_none_of: &str,

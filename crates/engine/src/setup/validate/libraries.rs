@@ -1,4 +1,4 @@
-//! What a client library refuses or lacks, and what of it is not played.
+//! Checks for settings that a client library refuses or lacks, and notes on its behaviour that is not simulated.
 //!
 //! The libraries were run with these settings on Kafka 4.4.0, in the versions of [`ClientLibrary::version`].
 
@@ -13,7 +13,8 @@ use crate::client::producer::ProducerConfig;
 use crate::setup::{GroupSetup, Setting, Setup, TopicSetup};
 use crate::wire::{Acks, OffsetSpec};
 
-/// The libraries, the setting, the end of a sentence about them, and whether a client has such a value.
+/// A value that some client libraries refuse: the libraries, the setting's name, the message that follows the library's
+/// name, and a test for whether a config has that value.
 type Refusal<Config> = (
     &'static [ClientLibrary],
     &'static str,
@@ -61,7 +62,8 @@ const OF_PRODUCERS: &[Refusal<ProducerConfig>] = &[
         |config| config.linger_us > 0),
 ];
 
-/// The libraries, the end of a sentence about what they do, and whether that can matter to a group or topic.
+/// A behaviour of client libraries that is not simulated: the libraries, the description that follows the library's
+/// name, and a test for whether it can matter to a group or topic.
 type NotPlayed<Part> = (&'static [ClientLibrary], &'static str, fn(&Part) -> bool);
 
 #[rustfmt::skip]
@@ -175,7 +177,8 @@ fn notes_of_group(setup: &Setup, index: usize) -> Vec<String> {
     notes
 }
 
-/// One sentence for each thing that a named library would do in this run, and that the simulation does not.
+/// Returns one sentence for each behaviour that a chosen client library would show in this run, but that is not
+/// simulated.
 pub(super) fn not_played(setup: &Setup) -> Vec<String> {
     let of_topics = setup
         .topics

@@ -1,4 +1,4 @@
-//! Checks the lists of topics and groups: their names, and what they have together.
+//! Checks the lists of topics and groups: their names and their totals.
 
 use super::{SetupProblem, problem};
 use crate::apps::application::Role;
@@ -7,11 +7,11 @@ use crate::setup::decimal::shorten;
 use crate::setup::{Limits, Scope, Setup, did_you_mean};
 use crate::trace::Command;
 
-/// The most consumers of retry topics and dead-letter topics. Consumers have numbers up to 255, and some must be left
-/// for those that start later.
+/// The maximum number of consumers of retry topics and dead-letter topics. Consumer numbers end at 255, and some must
+/// be left for consumers that start later.
 const MAX_SIDE_CONSUMERS: usize = 64;
 
-/// Finds a topic or a group among `names`. The error names the most similar one.
+/// Returns the index of a topic or group in `names`. The error suggests the most similar name.
 pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, String> {
     names.iter().position(|known| *known == name).ok_or_else(|| {
         let hint = did_you_mean(name, names.iter().copied());
@@ -19,7 +19,8 @@ pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, Str
     })
 }
 
-/// Finds a topic or a group of a setup by its name. The error also says if the name stands for something else.
+/// Returns the index of a topic or group in the setup. The error says so if the name is that of a group instead of a
+/// topic, or the reverse.
 pub(crate) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, String> {
     find_named(scope, name, &setup.names(scope)).map_err(|message| match scope {
         Scope::Topic if setup.find_group(name).is_some() => format!("{name} is a group, but this needs a topic"),
@@ -33,7 +34,7 @@ fn is_missing_group(setup: &Setup, name: &str) -> bool {
     setup.missing_groups().iter().any(|(_, missing)| missing == name)
 }
 
-/// Checks that no two topics and no two groups have one name. Those for retries and dead letters count, too.
+/// Checks that topic names and group names are unique, including those for retries and dead letters.
 pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     let mut topics: Vec<String> = setup.topics.iter().map(|topic| topic.name.clone()).collect();
     let mut groups: Vec<String> = setup.share_groups().map(|(_, group)| group.name.clone()).collect();
@@ -56,7 +57,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             format!("two topics are called {}: each needs its own name", topics[place]),
         );
     }
-    // Both would have the same name in metrics (`Topic.hasCollision`).
+    // Names that differ only in `.` and `_` collide in metrics (`Topic.hasCollision`).
     let unified: Vec<String> = topics.iter().map(|name| name.replace('.', "_")).collect();
     if let Some(place) = twice(&unified) {
         return problem(
@@ -134,7 +135,7 @@ pub(super) fn subscription(setup: &Setup, group: usize) -> Result<(), SetupProbl
     Ok(())
 }
 
-/// The names of all groups, with those that the script creates.
+/// Returns the names of all groups, including those that the script creates.
 pub fn all_groups(setup: &Setup) -> Vec<&str> {
     let mut names = setup.names(Scope::Group);
     for (_, command) in &setup.commands {
@@ -147,7 +148,7 @@ pub fn all_groups(setup: &Setup) -> Vec<&str> {
     names
 }
 
-/// Checks that the maximum number of groups also allows those that commands create.
+/// Checks that the number of groups, including those that the script creates, is within the limit.
 pub fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
     let (groups, most) = (all_groups(setup).len(), Limits::MAX_GROUPS);
     if groups > most {
@@ -156,7 +157,8 @@ pub fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-/// A new topic comes with a group, and a console consumer can have a new one.
+/// Whether `command` may create the group `name`: a new topic comes with a group, and a console consumer can use a new
+/// one.
 fn may_create_group(command: &Command, name: &str) -> bool {
     matches!(command, Command::Admin { call: crate::trace::AdminCall::OpenConsumer, resource, .. } if resource.0 == name)
         || command
@@ -164,8 +166,8 @@ fn may_create_group(command: &Command, name: &str) -> bool {
             .is_some_and(|topic| name.strip_suffix("-readers") == Some(topic))
 }
 
-/// Checks that a command of a script is for a group that the setup or the script has. This is not a part of
-/// [`check_nodes`](super::check_nodes), because a person can create more groups during a run.
+/// Checks that a script's command is for a group that the setup has or the script creates. This is separate from
+/// [`check_nodes`](super::check_nodes), because the user can create more groups during a run.
 pub fn check_group(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     if let (Some(name), action) = command.split()
         && action.fact().scope() == Scope::Group

@@ -1,4 +1,4 @@
-//! Checks that a merge reads counts, and nothing else.
+//! Checks that a stream application with the operation `merge` reads only the output of counts.
 
 use super::{SetupProblem, millis, problem};
 use crate::apps::application::{Emit, Operation, Restore};
@@ -25,7 +25,7 @@ pub(super) fn inputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     counts.try_for_each(|count| fits(setup, count, topic, group))
 }
 
-/// Why the topic has other records than counts, or none.
+/// Returns a message if the topic gets records other than counts, or no counts at all.
 fn other_records(setup: &Setup, topic: usize) -> Option<String> {
     let name = &setup.topics[topic].name;
     let mut writers = setup.writers_of(topic).map(|group| &setup.groups[group]).peekable();
@@ -39,7 +39,7 @@ fn other_records(setup: &Setup, topic: usize) -> Option<String> {
     has_own.then(|| format!("the producers of {name} send other records: set its producers to 0"))
 }
 
-/// Checks a count that writes the topic of a merge.
+/// Checks that the counting group `count` is compatible with the group `merge`, which reads its output from `topic`.
 fn fits(setup: &Setup, count: usize, topic: usize, merge: usize) -> Result<(), SetupProblem> {
     let (name, stream) = (setup.groups[count].name(), &setup.groups[count].application.stream);
     let between = &setup.topics[topic];

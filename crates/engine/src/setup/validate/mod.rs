@@ -74,7 +74,7 @@ pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
     })
 }
 
-/// A check for one kind of contradiction between settings. It gets the index of a topic or group.
+/// A check for one kind of contradiction between settings. The `usize` is the index of the topic or group to check.
 type Check = fn(&Setup, usize) -> Result<(), SetupProblem>;
 
 /// All problems of a setup, except those of its commands.
@@ -138,7 +138,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
     problems
 }
 
-/// Checks all ranges, because a setup may have been created without the catalogue.
+/// Checks the range of every setting, because code can build a setup without going through the settings catalogue.
 fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     let settings = Setting::all().filter(|setting| !matches!(setting.kind, SettingKind::Keys));
     let wrong = settings.filter_map(|setting| {
@@ -191,7 +191,8 @@ fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     )
 }
 
-/// Only the flusher looks at `flush.ms`, and by default it has no interval (`LogManager.flushDirtyLogs`).
+/// Checks the flush intervals. Only the background flusher applies `flush.ms`, and by default it never runs
+/// (`LogManager.flushDirtyLogs`).
 fn flusher(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     const SCHEDULER: &str = "log.flush.scheduler.interval.ms";
     let name = match setup.broker.log_flush_scheduler_interval.0 {
@@ -245,8 +246,9 @@ fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-/// The producer does not start with these settings (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
-/// [`super::setting::apply_all`] checks the conditions that only apply to an explicit `enable.idempotence`.
+/// Refuses too many requests in flight for an idempotent producer
+/// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`). [`super::setting::apply_all`] checks the conditions
+/// that only apply to an explicit `enable.idempotence`.
 fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     let most = ProducerConfig::MAX_IN_FLIGHT;
@@ -286,7 +288,8 @@ fn group_protocol(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     problem([wrong, "group.protocol"], message)
 }
 
-/// The brokers do not start with these settings (`KafkaConfig.validateValues`).
+/// Refuses a replica lag time or socket timeout below `replica.fetch.wait.max.ms`, with which Kafka's brokers do not
+/// start (`KafkaConfig.validateValues`).
 fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
     let broker = &setup.broker;
     let wait_us = broker.replica_fetch_wait_max_us;
@@ -359,7 +362,8 @@ fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-/// Refuses records for a topic that has no producers. A rate that it only inherits is for the other topics.
+/// Refuses a workload for a topic that has no producers. An inherited rate is accepted, because it is meant for the
+/// other topics.
 fn without_producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let TopicSetup {
         workload, overrides, ..

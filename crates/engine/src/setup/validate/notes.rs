@@ -1,5 +1,5 @@
-//! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
-//! Also about what is not played of a client library.
+//! Notes about settings that Kafka accepts but applies differently, or accepts only together with another setting, and
+//! about behaviour of a client library that is not simulated.
 
 use crate::apps::application::{FailurePolicy, Guarantee, RetryDelays};
 use crate::setup::setting::Setting;
@@ -72,7 +72,8 @@ fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
     })
 }
 
-/// A common mistake in a first Kafka cluster: records can be written, but no group can read them.
+/// Warns if `__consumer_offsets` needs more brokers than there are. This is a common mistake in a first Kafka cluster:
+/// records can be written, but no group can read them.
 fn offsets_without_brokers(setup: &Setup) -> Option<String> {
     let (copies, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
     let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
@@ -89,7 +90,7 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
     })
 }
 
-/// The reasons why `initTransactions()` never succeeds, and a guarantee without anything to guarantee.
+/// Warns if `initTransactions()` can never succeed, or if `processing.guarantee` is set without an output topic.
 fn no_transaction_begins(setup: &Setup) -> Option<String> {
     let mut timeouts = Vec::new();
     for (index, group) in setup.groups.iter().enumerate() {
@@ -126,7 +127,8 @@ fn no_transaction_begins(setup: &Setup) -> Option<String> {
         .then(|| "No transaction will begin: transaction.timeout.ms is above transaction.max.timeout.ms".to_owned())
 }
 
-/// The preset has waits of its own. The setting is not refused, so that each lesson can be played with the preset.
+/// Warns that `failure.policy=spring-default` ignores `retry.delays.ms`, because it has its own backoff. This is not an
+/// error, so that every lesson can be played with that policy.
 fn delays_beside_preset(setup: &Setup) -> Option<String> {
     let mut applications = setup.groups.iter().map(|group| &group.application);
     applications
@@ -134,7 +136,8 @@ fn delays_beside_preset(setup: &Setup) -> Option<String> {
         .then(|| "failure.policy=spring-default does not use retry.delays.ms: seek-back does".to_owned())
 }
 
-/// The setting is not refused, because an action can set `flush.messages` at any time.
+/// Warns if `disk.flush.ms` is set but nothing is ever flushed. This is not an error, because an action can set
+/// `flush.messages` at any time.
 fn nothing_is_flushed(setup: &Setup) -> Option<String> {
     let sets_it = |(_, command): &(_, Command)| match command {
         Command::Admin { value, .. } => ["flush.messages", "log.flush.interval.messages"]
@@ -150,13 +153,15 @@ fn nothing_is_flushed(setup: &Setup) -> Option<String> {
         .then(|| "disk.flush.ms has no effect until flush.messages or log.flush.interval.messages is set".to_owned())
 }
 
-/// The setting is not refused, because the registry runs all the same, and has its topic.
+/// Warns if there is a schema registry but no service that registers schemas. This is not an error, because the
+/// registry still runs and has its topic.
 fn registry_without_service(setup: &Setup) -> Option<String> {
     (setup.systems.has_registry && setup.systems.service_topic.is_empty())
         .then(|| "schema.registry has no effect on records without service.topic: no schema is registered".to_owned())
 }
 
-/// Kafka only logs an error for this and starts (`KafkaConfig`).
+/// Warns if the brokers' heartbeat interval is more than half of their session timeout. Kafka only logs an error for
+/// this and starts (`KafkaConfig`).
 fn rare_heartbeats(setup: &Setup) -> Option<String> {
     let broker = &setup.broker;
     (broker.heartbeat_interval_us > broker.session_timeout_us / 2).then(|| {
@@ -166,7 +171,7 @@ fn rare_heartbeats(setup: &Setup) -> Option<String> {
     })
 }
 
-/// The range that brokers allow by default (`GroupCoordinatorConfig`, `ShareGroupConfig`).
+/// The range of a setting that brokers allow by default (`GroupCoordinatorConfig`, `ShareGroupConfig`).
 struct Range {
     setting: &'static str,
     least: (u64, &'static str),

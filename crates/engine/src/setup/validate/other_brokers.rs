@@ -1,10 +1,10 @@
-//! Checks of the settings of other brokers.
+//! Checks the settings of other message brokers, such as RabbitMQ.
 
 use super::{SetupProblem, problem};
 use crate::apps::systems::{DeliveryLimit, RabbitMqQueueType};
 use crate::setup::Setup;
 
-/// Each type of queue has arguments that the other one does not have.
+/// Refuses the arguments of a RabbitMQ queue that its type, classic or quorum, does not support.
 pub(super) fn queue_arguments(setup: &Setup) -> Result<(), SetupProblem> {
     let config = &setup.systems.others;
     let (setting, message) = match config.queue_type {
@@ -21,7 +21,7 @@ pub(super) fn queue_arguments(setup: &Setup) -> Result<(), SetupProblem> {
     problem([setting, "rabbitmq.type"], message.to_owned())
 }
 
-/// RabbitMQ takes such messages without an error, so this is only a note.
+/// Warns if messages have a priority that the queue ignores. RabbitMQ accepts such messages, so this is not an error.
 pub(super) fn ignored_priority(setup: &Setup) -> Option<String> {
     let config = &setup.systems.others;
     (config.has_rabbitmq && !config.priority_key.is_empty() && !config.has_priorities())

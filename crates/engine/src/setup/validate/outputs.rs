@@ -27,7 +27,7 @@ pub(super) fn outputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-/// Whether the records of a topic reach a group, also over other applications.
+/// Whether the records of a topic reach a group, directly or through other applications.
 pub(super) fn feeds(setup: &Setup, topic: usize, group: usize) -> bool {
     let (mut reached, mut next) = (vec![topic], 0);
     while let Some(&topic) = reached.get(next) {

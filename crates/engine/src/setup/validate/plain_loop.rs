@@ -1,4 +1,5 @@
-//! Refuses settings that only a plain consumer loop can play, in an application that is more than that.
+//! Refuses settings that are simulated only for a plain poll loop, if the application also has workers, an output topic
+//! or a similar feature.
 
 use super::{SetupProblem, problem};
 use crate::apps::application::{CommitStrategy, FailurePolicy, Operation};

@@ -86,7 +86,7 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
     let wrong = match setup.find_topic(name) {
         None => "there is no such topic: add it to more.topics",
         Some(_) if !application.has_output() => "the application has no output.topic, and so no producer",
-        // A record is known by its key and its number, so only one source may count them.
+        // A record is identified by its key and sequence number, so only one source may number a topic's records.
         Some(topic) if has_other_writer || setup.has_own_records(topic) => {
             "other records are written there, too: it needs a topic of its own"
         }

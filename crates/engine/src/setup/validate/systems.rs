@@ -36,7 +36,7 @@ pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
     let message = match setup.find_topic(name) {
         _ if name.is_empty() => return Ok(()),
         None => format!("service.topic is {name}, but there is no such topic"),
-        // A record is known by its key and its number, so only one source may count them.
+        // A record is identified by its key and sequence number, so only one source may number a topic's records.
         Some(topic) if setup.has_own_records(topic) || is_output(setup, name) => {
             format!("service.topic is {name}, where others write, too: set its rate to 0")
         }
@@ -82,7 +82,7 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
             format!("only MirrorMaker may write to {copy}: set its rate to 0")
         }
         (Some(topic), Some(other)) => match setup.groups_of(topic).next() {
-            // Only east adds subjects to the dictionary.
+            // Only the region east can add subjects to the dictionary.
             Some(group) if makes_subjects(setup, group) => format!(
                 "the first group of {name} runs in both regions, and can write only counts here, to a topic that has \
                  no other writer and no merge"

@@ -4,7 +4,7 @@ use super::{SetupProblem, problem};
 use crate::client::producer::ProducerConfig;
 use crate::setup::Setup;
 
-/// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`.
+/// Checks the transaction settings of a topic's producers (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 pub(super) fn producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
     if producer.two_phase_commit && producer.transaction_timeout_us != ProducerConfig::default().transaction_timeout_us

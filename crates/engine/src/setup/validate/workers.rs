@@ -1,4 +1,4 @@
-//! Refuses what the simulated workers of a consumer cannot do.
+//! Refuses settings that are not simulated for a consumer with several workers.
 
 use super::{SetupProblem, problem};
 use crate::apps::application::{CommitStrategy, FailurePolicy, Operation};

@@ -27,7 +27,8 @@ pub(super) fn client_rack(setup: &Setup, group: usize) -> Result<(), SetupProble
     problem(["client.rack", "racks"], message)
 }
 
-/// A common mistake, which Kafka accepts without a warning. It can be played, to see what it costs.
+/// Warns if `client.rack` is set without `replica.selector.class`. Kafka accepts this common mistake without a warning.
+/// The setup can still be played, to show what it costs.
 pub(super) fn rack_without_selector(setup: &Setup) -> Option<String> {
     let sets_rack = |command: &Command| matches!(command.split().1, Command::ClientRack(rack) if !rack.is_empty());
     let has_rack = setup.groups.iter().any(|group| !group.consumer.rack.is_empty())

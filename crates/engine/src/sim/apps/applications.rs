@@ -16,8 +16,8 @@ use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec};
 use std::sync::Arc;
 
 impl World {
-    /// Requests that create the topics as soon as all brokers are up. Internal changelogs, retry topics and DLQs come
-    /// last, and have the settings of the topic that their records come from.
+    /// Returns the requests that create the run's topics as soon as all brokers are up. Internal changelogs, retry
+    /// topics and DLQs come last, and have the settings of the topic that their records come from.
     pub(crate) fn topics_wanted(&self) -> Vec<NewTopic> {
         let setup = &self.setup;
         let new = |name: &str, like: &TopicSetup| NewTopic {
@@ -37,7 +37,7 @@ impl World {
         let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
         for (group, own) in setup.groups.iter().enumerate() {
             if let Some(name) = setup.internal_changelog(group) {
-                // It has one partition for each task.
+                // The changelog has one partition for each task.
                 let inputs = setup.topics_of(group).into_iter().map(|topic| &setup.topics[topic]);
                 let log = setup.internal_changelog_config(group);
                 let widest = inputs.max_by_key(|input| input.partitions);
@@ -66,11 +66,12 @@ impl World {
         wanted
     }
 
-    /// The producer in a consumer's process, if its application sends records to other topics. Results have acks=all.
+    /// Creates the relay of a consumer: the producer in its process. `None` if its application sends no records to
+    /// other topics. Output records are sent with acks=all.
     pub(crate) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
         let group = self.application_of(NodeId::Relay(number))?;
         let config = &self.setup.groups[group];
-        // The application of this process: one that holds dead letters writes no results.
+        // Use the config of this process, not of the group: a consumer of dead letters writes no output records.
         let ConsumerAppConfig { application, role, .. } = self.consumer_app(number)?.config();
         if !application.sends_on() && !application.has_output() {
             return None;
@@ -92,7 +93,8 @@ impl World {
         producer.transactional_id = "".into();
         producer.client_id = config.consumer.client_id.clone();
         if application.has_transactions() {
-            // A process that has ended is replaced at once, so the time of that tells the starts apart.
+            // A process that has ended is replaced at once, so the time of the replacement makes the id unique for each
+            // start.
             let start = if application.has_new_id_at_restart {
                 format!("-{}", self.now / 1000)
             } else {
@@ -114,8 +116,8 @@ impl World {
         Some((relay, random))
     }
 
-    /// Replaces the relay of a consumer that died. The new relay has no state, and is a different producer to the
-    /// brokers.
+    /// Replaces the relay (the producer in the process) of a consumer that died. The new relay has no state, and is a
+    /// different producer to the brokers.
     pub(crate) fn forget_relay(&mut self, number: u8) {
         let index = usize::from(number).saturating_sub(1);
         let next = self.relay_of(number);
@@ -124,7 +126,7 @@ impl World {
         }
     }
 
-    /// Replaces the set of records that cannot be processed.
+    /// Replaces the set of poison records, which the group's application cannot process.
     pub(crate) fn set_poison(&mut self, group: usize, poison: &[Poison]) {
         if poison.is_empty() && self.downstreams[group].is_calm() {
             return;
@@ -162,14 +164,15 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);
     application.stream = setup.stream_of(group);
     if role != Role::Main && application.has_transactions() {
-        // After an abort, the record of a copy is read again from where it was.
+        // An abort rewinds the original record, which is read again, so its aborted retry record or dead letter must be
+        // skipped.
         consumer.isolation = IsolationLevel::ReadCommitted;
     }
     if role == Role::DeadLetter {
         application.output_topic.clear();
     }
     if application.has_output() {
-        // Its results must be stored before any of its offsets.
+        // The application's output records must be stored before any of its offsets is committed.
         (application.commit, consumer.auto_commit) = (CommitStrategy::EachPoll, false);
     }
     if !application.survives_rebalance_in_work() || role == Role::DeadLetter {
@@ -213,7 +216,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     )
 }
 
-/// How a group writes one of its output topics.
+/// Builds the settings with which a group writes one of its output topics.
 fn output(setup: &Setup, group: usize, topic: usize) -> Output {
     let inputs = setup.topics_of(group);
     let source = |input: &usize| setup.source_name(group, *input, topic).map(Arc::from);
@@ -224,7 +227,7 @@ fn output(setup: &Setup, group: usize, topic: usize) -> Output {
     }
 }
 
-/// Kafka Streams sets these itself, whatever its user has set (`StreamsConfig`).
+/// Overrides the settings that Kafka Streams sets itself, whatever its user has configured (`StreamsConfig`).
 fn adapt_to_kafka_streams(consumer: &mut ConsumerConfig, application: &mut ApplicationConfig) {
     (application.commit, application.commits_position) = (CommitStrategy::EachPoll, false);
     (consumer.auto_commit, consumer.has_tasks) = (false, true);

@@ -16,7 +16,7 @@ table! {
         UnderReplicated = "UnderReplicatedPartitions",
         /// Partitions with exactly `min.insync.replicas` in sync (KIP-427).
         AtMinIsr = "AtMinIsrPartitionCount",
-        /// Partitions with fewer. They refuse `acks=all`.
+        /// Partitions with fewer than `min.insync.replicas` in sync. They reject `acks=all`.
         UnderMinIsr = "UnderMinIsrPartitionCount",
         /// Partitions without a leader.
         Offline = "OfflinePartitionsCount",
@@ -29,20 +29,20 @@ table! {
 }
 
 impl Metric {
-    /// The use of a disk at which its alert fires.
+    /// The disk usage at which the disk alert fires.
     pub const DISK_LIMIT_PERCENT: u64 = 80;
 }
 
 /// An alert that fires.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Alert {
-    /// The alert's metric.
     pub metric: Metric,
     /// The value at the last scrape.
     pub value: u64,
-    /// When it fired.
+    /// When the alert fired.
     pub since_us: Micros,
-    /// The event of that. Its causes lead to what has happened.
+    /// The trace event of the firing. Its chain of causes leads to the reason for the alert.
     pub event: EventId,
 }
 
@@ -131,7 +131,8 @@ impl World {
 }
 
 impl Focus<'_> {
-    /// Leaders report the first three metrics, so a partition without a leader counts only as offline.
+    /// Counts the topic's partitions that a metric includes. Leaders report the three ISR metrics, so a partition
+    /// without a leader counts only as offline.
     fn partitions_with(self, metric: Metric) -> u64 {
         let (image, default) = (self.authoritative_image(), self.setup.controller.min_insync_replicas);
         let own = self
@@ -143,6 +144,7 @@ impl Focus<'_> {
             match metric {
                 Metric::Offline => state.leader.is_none(),
                 _ if state.leader.is_none() => false,
+                // Replicas that a reassignment is still adding do not make a partition under-replicated.
                 Metric::UnderReplicated => in_sync + state.adding.len() < state.replicas.len(),
                 Metric::AtMinIsr => in_sync == least,
                 _ => in_sync < least,

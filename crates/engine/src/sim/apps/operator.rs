@@ -9,11 +9,11 @@ use crate::trace::{Fact, ProcessFault};
 use crate::wire::KafkaVersion;
 use std::sync::Arc;
 
-/// How often it looks at the cluster.
+/// The interval at which the operator checks the cluster.
 const ROUND_US: Micros = 250_000;
 const OPERATOR: NodeId = NodeId::System(System::Operator);
 
-/// How far a broker is in a rolling restart.
+/// The state of one broker in a rolling restart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rolled {
     /// The broker's turn has not come.
@@ -28,16 +28,16 @@ pub enum Rolled {
     Removed,
 }
 
-/// The last rolling restart.
+/// The progress of a rolling restart.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Rolling {
     /// Whether the brokers start with a new version.
     pub is_upgrade: bool,
-    /// By broker.
+    /// The state of each broker, in the order of their ids.
     pub brokers: Vec<Rolled>,
     /// Whether all brokers run again and are in sync. After an upgrade, the controllers have the new version, too.
     pub is_done: bool,
-    /// The event of its last step.
+    /// The event of the command that began the rolling restart.
     cause: EventId,
 }
 
@@ -81,7 +81,7 @@ impl World {
         }
     }
 
-    /// Takes the steps that are due.
+    /// Advances the rolling restart: stops and starts the brokers that are due, and schedules the next check.
     pub(crate) fn roll(&mut self) {
         let Some(mut rolling) = self.operations.operator.rolling.take() else {
             return;
@@ -114,7 +114,7 @@ impl World {
                     *state = Rolled::Down(self.now + down_us);
                     continue;
                 }
-                // It was killed and started by another hand, and has forgotten the signal.
+                // Someone else has killed and restarted the broker, so the new process needs the signal again.
                 Rolled::Stopping
                     if is_up && self.process_of(broker.into()) == Some(crate::sim::ProcessState::Running) =>
                 {
@@ -167,7 +167,8 @@ impl World {
             .is_none()
     }
 
-    /// Whether the controller knows the present process of each broker, and no partition is under-replicated.
+    /// Whether each broker runs and is active in the metadata with its current broker epoch, and no partition is
+    /// under-replicated.
     fn is_all_in_sync(&self) -> bool {
         let image = self.authoritative_image();
         let is_active = |broker: &crate::server::broker::Broker| {

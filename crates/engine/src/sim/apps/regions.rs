@@ -14,9 +14,11 @@ use crate::sim::{Command, Focus, World};
 use crate::trace::{Fact, LedgerMetrics, ProcessFault, Region};
 use crate::wire::{IsolationLevel, Message};
 
-/// How often west catches up with east. No message over the link is faster, so none arrives in the past.
+/// The interval at which the west region's clock catches up with east's. No message crosses the link faster, so none
+/// arrives in the past.
 const ROUND_US: Micros = 10_000;
-/// The events that west keeps. The page shows only those of its MirrorMaker, in the trace of east.
+/// The number of trace events that the west region keeps. The page shows only those of its MirrorMaker, in the trace of
+/// east.
 const WEST_EVENTS: usize = 4_096;
 
 /// A message on the link between the regions.
@@ -28,18 +30,18 @@ struct Crossing {
     message: Message,
 }
 
-/// What became of the records that one region's producers have written.
+/// Counts of what happened in mirroring to the records that one region's producers have written.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Mirrored {
-    /// Offsets that were used in the region's topic.
+    /// The sum of the log end offsets of the region's topic.
     pub written: u64,
-    /// The records in its topic that are not in the other region yet. Aborted ones do not count if MirrorMaker leaves
-    /// them out.
+    /// The number of records in the region's topic that are not mirrored yet. Aborted ones do not count if MirrorMaker
+    /// skips them.
     pub not_copied: u64,
     /// Number of source records that retention or DeleteRecords removed before MirrorMaker mirrored them. Aborted
     /// records do not count.
     pub never_copied: u64,
-    /// The region's aborted records that are plain records in the other region.
+    /// The number of the region's aborted records that were mirrored, and are ordinary records in the other region.
     pub aborted_copied: u64,
     /// The number of records that the group has processed in both regions.
     pub processed_twice: u64,
@@ -65,7 +67,8 @@ impl World {
         }
     }
 
-    /// What this region's MirrorMaker finds at the start.
+    /// Returns the facts about topics and the group that this region's MirrorMaker starts with. `None` if the setup
+    /// lacks the mirrored topic or the remote topic.
     pub(crate) fn mirror_start(&self) -> Option<MirrorStart> {
         let (own, regions) = (self.mirrored()?, &self.setup.systems.regions);
         Some(MirrorStart {
@@ -110,20 +113,21 @@ impl World {
         }
     }
 
-    /// The topic that MirrorMaker copies, with the group whose offsets it translates.
+    /// The topic that MirrorMaker mirrors, with the group whose offsets it translates. `None` if no topic is mirrored.
     #[must_use]
     pub fn mirrored(&self) -> Option<Focus<'_>> {
         Some(self.on_topic(self.setup.find_topic(&self.setup.systems.regions.topic)?))
     }
 
-    /// The copy of the other region's topic, with the same group.
+    /// The remote topic that mirrors the other region's topic, with the group whose offsets are translated. `None` if
+    /// there is no such topic.
     #[must_use]
     pub fn mirror_copy(&self) -> Option<Focus<'_>> {
         let topic = self.setup.find_topic(&self.setup.systems.regions.copy())?;
         Some(self.on(topic, self.mirrored()?.group))
     }
 
-    /// Lets west catch up, and exchanges the messages on the link.
+    /// Runs the west region up to the current time, and exchanges the messages on the link between the regions.
     pub(crate) fn meet_west(&mut self) {
         let Some(mut west) = self.operations.regions.west.take() else {
             return;
@@ -146,7 +150,7 @@ impl World {
             .push(self.now + ROUND_US, Due::Task(ScheduledTask::SyncRegions));
     }
 
-    /// Puts the messages of a system on the link.
+    /// Puts the messages that a system has addressed to the other region on the link, with the link's latency.
     #[inline(never)]
     pub(crate) fn send_remotely(&mut self) {
         let arrival_us = self.now + self.setup.systems.regions.latency_us;
@@ -185,7 +189,7 @@ impl World {
         }
     }
 
-    /// Executes `region` and `failover`.
+    /// Executes the commands `region` and `failover` in both regions.
     pub(crate) fn order_regions(&mut self, command: &Command, cause: EventId) {
         let Some(mut west) = self.operations.regions.west.take() else {
             return self.had_no_effect(command, "there is only one region: set mirror.topic");
@@ -242,7 +246,7 @@ impl World {
         }
     }
 
-    /// What became of the records of one region. `None` in a run with one region.
+    /// Counts what happened in mirroring to the records written in `region`. `None` in a run with one region.
     #[must_use]
     pub fn mirrored_from(&self, region: Region) -> Option<Mirrored> {
         let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
@@ -256,7 +260,8 @@ impl World {
         for log in source.longest_logs().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.place_of(log.start())..];
-                // MirrorMaker copies in order, so the ends of a batch tell about the records between them.
+                // MirrorMaker mirrors in order, so if the first and last record of a batch are mirrored, all between
+                // them are.
                 let missing = if records.first().into_iter().chain(records.last()).all(is_copied) {
                     0
                 } else {
@@ -288,13 +293,15 @@ impl World {
         })
     }
 
-    /// The ledger of the copy that the other region has of this region's topic.
+    /// The ledger (lost and duplicated records) of the remote topic that mirrors the topic of `region`. `None` in a run
+    /// with one region.
     #[must_use]
     pub fn ledger_of_copy(&self, region: Region) -> Option<LedgerMetrics> {
         Some(self.region(region.other())?.mirror_copy()?.ledger())
     }
 
-    /// The records in one region's topic that the group has processed in neither region. It reads the whole topic.
+    /// Counts the records in one region's topic that the group has processed in neither region. Scans the whole topic.
+    /// `None` in a run with one region.
     #[must_use]
     pub fn unprocessed_from(&self, region: Region) -> Option<u64> {
         let source = self.region(region)?.mirrored()?;
@@ -311,8 +318,8 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// The topic in west that has the same records, with the same group: the copy of the mirrored topic, or the source
-    /// of the copy. `None` for other topics and groups, and for a focus in west.
+    /// Returns the topic in the west region that has the same records, with the same group: the remote topic of the
+    /// mirrored topic, or the source of the remote topic. `None` for other topics and groups, and for a focus in west.
     #[must_use]
     pub fn in_west(self) -> Option<Self> {
         let west = self.world().operations.regions.west.as_deref()?;
@@ -321,8 +328,8 @@ impl<'w> Focus<'w> {
         pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
     }
 
-    /// The topic that the records were written to. For the copy of west's topic, that is the topic in west, unless
-    /// producers write to the copy itself.
+    /// Returns the topic that the records were first written to. For a remote topic, that is its source in the west
+    /// region, unless producers write to the remote topic itself.
     #[must_use]
     pub fn origin(self) -> Self {
         let is_copy = self.setup.systems.regions.is_copy(&self.topic().name) && self.writes().sent == 0;
@@ -330,8 +337,8 @@ impl<'w> Focus<'w> {
         west.and_then(World::mirrored).unwrap_or(self)
     }
 
-    /// What became of the topic's records in both regions. For the copy, these are the records of west. `None` for a
-    /// topic that MirrorMaker does not touch.
+    /// Returns the region that the topic's records come from, and their mirroring counts. For the remote topic, that
+    /// region is west. `None` for a topic that MirrorMaker does not touch.
     #[must_use]
     pub fn in_both_regions(self) -> Option<(Region, Mirrored)> {
         let (regions, name) = (&self.setup.systems.regions, &self.topic().name);
@@ -344,7 +351,8 @@ impl<'w> Focus<'w> {
     }
 }
 
-/// The setup of west: the same cluster, topics and groups. Only the mirrored topic has traffic.
+/// Derives the setup of the west region from east's: the same cluster, topics and groups. Only the mirrored topic has
+/// traffic.
 fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();

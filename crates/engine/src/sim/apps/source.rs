@@ -1,4 +1,5 @@
-//! The source of a topic's records: its rate, subjects and keys, and the commands that change them.
+//! The workload of a topic: its rate, its keys and subjects (the entities that records are about), and the commands
+//! that change them.
 
 use crate::apps::producer_app::ListedRecord;
 use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, Rate, SendLimit, Subjects};
@@ -83,14 +84,14 @@ fn add_new(list: &mut Vec<KeyId>, keys: &[KeyId]) {
 }
 
 impl<'w> Focus<'w> {
-    /// The subjects of the rate's records, ordered by rank.
+    /// The subjects (the entities that records are about) for which the workload generates records, ordered by rank.
     #[must_use]
     pub fn keys(self) -> &'w [KeyId] {
         &self.world().sources[self.topic].keys
     }
 
     /// All keys since the start: those of the setup, then those that commands added, in the order of their first use. A
-    /// key never changes its place.
+    /// key never changes its index.
     #[must_use]
     pub fn known_keys(self) -> &'w [KeyId] {
         &self.world().sources[self.topic].known
@@ -159,7 +160,7 @@ impl World {
         }
     }
 
-    /// Leaves out the rest of the scenario's script. A running burst still ends at its time.
+    /// Cancels the rest of the scenario's script. A running burst still ends at its time.
     pub(crate) fn hold_script(&mut self) {
         self.script_held_us.get_or_insert(self.now);
         for source in &mut self.sources {
@@ -216,7 +217,7 @@ impl World {
         }
     }
 
-    /// Sets the subjects of the rate's records.
+    /// Sets the subjects (the entities that records are about) for which a topic's workload generates records.
     pub(crate) fn set_keys(&mut self, topic: usize, keys: &[String], cause: EventId) {
         self.sources[topic].keys = keys.iter().filter_map(|key| self.key(key)).collect();
         let source = &mut self.sources[topic];
@@ -228,8 +229,8 @@ impl World {
         self.resample(topic, cause);
     }
 
-    /// Creates the keys of a rule, for the subjects of the rate and of the listed records. Returns whether there was
-    /// room.
+    /// Creates the keys of a rule, for the subjects of the generated and the listed records. Returns `false` if the
+    /// dictionary has no capacity for them.
     fn make_keys(&mut self, topic: usize, rule: &KeyRule) -> bool {
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects = Vec::new();
@@ -272,7 +273,8 @@ impl World {
         limits.iter().take(SendLimit::MAX).filter_map(resolve).collect()
     }
 
-    /// The sequence number of a record that the console sends about a subject.
+    /// Allocates the next sequence number of a subject, for a record of the console producer. Returns 1 for a topic
+    /// that is not in the setup.
     pub(crate) fn next_sequence(&mut self, topic: &str, subject: KeyId, is_key: bool) -> u32 {
         let Some(topic) = self.setup.find_topic(topic) else {
             return 1;

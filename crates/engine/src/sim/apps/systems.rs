@@ -66,7 +66,7 @@ impl World {
         let topic = setup.find_topic(&config.service_topic).unwrap_or(0);
         let own = &setup.topics[topic];
         let user = setup.user_of_system(system);
-        // Only the service has the settings of its topic's producers.
+        // Only the service takes its topic's producer settings as `like`.
         let client = |topic: &str, like: &ProducerConfig| SystemClient {
             config: Arc::new(ProducerConfig {
                 topic: topic.into(),
@@ -77,7 +77,7 @@ impl World {
             }),
             bootstrap: bootstrap(&setup),
         };
-        // Connect's workers retry without an end, and keep the order with one request at a time
+        // Connect's workers retry forever, and keep the order with one request in flight
         // (`Worker.baseProducerConfigs`).
         let patient = ProducerConfig {
             enable_idempotence: false,
@@ -156,19 +156,20 @@ impl World {
     }
 
     accessors! {
-        /// The service, with `service.topic`.
+        /// The service that writes to `service.topic`; `None` without that setting.
         service: Service;
         /// The service's database.
         database: Database;
-        /// The worker of Kafka Connect, with `service.writes=outbox`.
+        /// The Kafka Connect worker, which exists with `service.writes=outbox`.
         connect: Connect;
         /// The schema registry.
         registry: Registry;
-        /// The MirrorMaker that copies into this region.
+        /// The MirrorMaker that mirrors into this region.
         mirror: Mirror;
     }
 
-    /// The model of another message broker.
+    /// The model of a message broker other than Kafka (RabbitMQ, SQS or Pulsar); `None` if the run does not have
+    /// `product`.
     #[must_use]
     pub fn other_broker(&self, product: System) -> Option<&OtherBroker> {
         match self.system(product)? {
@@ -177,7 +178,8 @@ impl World {
         }
     }
 
-    /// The topic whose records the other brokers get, with the group whose faults their consumers share.
+    /// The topic and the group that are compared with other message brokers, such as RabbitMQ. Those get the topic's
+    /// records, and their consumers get the group's faults.
     #[must_use]
     pub fn beside_other_brokers(&self) -> Focus<'_> {
         self.on_topic(self.setup.topic_of_work_queue())
@@ -189,7 +191,7 @@ impl World {
         self.processes.of(node).map(|process| process.state)
     }
 
-    /// Executes a command for the service.
+    /// Executes a command for the service of `service.topic`: a new rate, a new schema, or a crash between its writes.
     pub(crate) fn order_service(&mut self, command: &Command, cause: EventId) {
         let node = NodeId::System(System::Service);
         if *command == Command::CrashBetween && !(self.database().is_some() && self.is_there(node)) {
@@ -236,7 +238,7 @@ impl World {
         }
     }
 
-    /// Gives a group's application another schema, also for later starts.
+    /// Deploys another schema to the consumers of a group, including those that start later.
     pub(crate) fn deploy_consumers(&mut self, group: usize, schema: Schema) {
         Arc::make_mut(&mut self.setup).groups[group].application.schema = schema;
         for number in (1..=u8::MAX).take(self.nodes.consumers.len()) {
@@ -246,7 +248,7 @@ impl World {
         }
     }
 
-    /// Notes the end of the worker that has Connect's task, and schedules the task's next start.
+    /// Records that the Connect worker with the task has ended, and schedules the task's next start.
     pub(crate) fn lose_connect_worker(&mut self, is_clean: bool) {
         let now = self.now;
         if let Some((Node::System(SystemNode::Connect(connect)), _)) = self.nodes.get(NodeId::System(System::Connect))
@@ -268,7 +270,8 @@ impl World {
         }
     }
 
-    /// Does to the consumers of the other brokers what happens to a consumer of the group beside them.
+    /// Applies the fault of a Kafka consumer to its counterparts at the other message brokers, if its group is the one
+    /// compared with them.
     pub(crate) fn share_fault(&mut self, consumer: u8, fault: ConsumerFault, cause: EventId) {
         if self.nodes.systems.is_empty() {
             return;
@@ -282,15 +285,15 @@ impl World {
         }
     }
 
-    /// Freezes the consumers of the other brokers with the process of `node`, or lets them continue.
+    /// Freezes or resumes the counterparts of the consumer `node` at the other message brokers.
     pub(crate) fn share_freeze(&mut self, node: NodeId, is_frozen: bool, cause: EventId) {
         if let NodeId::Consumer(consumer) = node {
             self.share_fault(consumer, ConsumerFault::Freeze(is_frozen), cause);
         }
     }
 
-    /// Passes a command for a consumer on to the other brokers. Starts and freezes of processes are passed where
-    /// they happen.
+    /// Repeats a command for a Kafka consumer on its counterparts at the other message brokers. Starts and freezes of
+    /// processes are passed on where they happen.
     pub(crate) fn share_command(&mut self, command: &Command, cause: EventId) {
         let (consumer, fault) = match *command {
             Command::Slow {
@@ -311,7 +314,7 @@ impl World {
         self.share_fault(consumer, fault, cause);
     }
 
-    /// Takes the next step of the move from RabbitMQ to Kafka.
+    /// Takes the next step of the migration from RabbitMQ to Kafka.
     pub(crate) fn migrate(&mut self, step: MigrationStep, command: &Command, cause: EventId) {
         let group = self.beside_other_brokers().group;
         match &mut self.downstreams[group].migration {
@@ -326,7 +329,7 @@ impl World {
         self.direct_producers(cause);
     }
 
-    /// Chooses how the next steps of the move divide the messages.
+    /// Sets whether the next steps of the migration divide the messages between RabbitMQ and Kafka by their send time.
     pub(crate) fn switch_migration_by(&mut self, by_send_time: bool, command: &Command) {
         let group = self.beside_other_brokers().group;
         match &mut self.downstreams[group].migration {
@@ -335,7 +338,8 @@ impl World {
         }
     }
 
-    /// Tells the producers beside the other brokers where they write to.
+    /// Tells the producers of the compared topic where to write: to Kafka, the other message brokers and the work
+    /// queue.
     fn direct_producers(&mut self, cause: EventId) {
         let Focus { topic, group, .. } = self.beside_other_brokers();
         let step = self.downstreams[group]

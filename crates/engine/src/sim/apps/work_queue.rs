@@ -1,4 +1,4 @@
-//! The work queue beside the topic: its nodes, their faults, and its views.
+//! The work queue that is compared with a Kafka topic: its nodes, their faults, and snapshots of its state.
 
 use crate::apps::work_queue::{WaitingMessage, WorkQueue, Worker, WorkerState};
 use crate::base::{EventId, Micros, NodeId, Random};
@@ -18,26 +18,26 @@ pub(crate) struct WorkNodes {
 /// The state of the work queue.
 #[derive(Debug, Clone)]
 pub struct QueueView<'w> {
-    /// Number of messages that wait.
+    /// Number of messages that wait for delivery.
     pub ready: u64,
     /// The next messages to deliver, at most [`QueueView::SHOWN`].
     pub next: Vec<QueuedView>,
     /// Number of messages that workers hold.
     pub in_flight: u64,
-    /// The messages whose visibility timeout ends first, at most [`QueueView::SHOWN`].
+    /// The in-flight messages whose visibility timeout ends first, at most [`QueueView::SHOWN`].
     pub held: Vec<QueuedView>,
     /// The last dead letters, the newest first, at most [`QueueView::SHOWN`].
     pub dead: Vec<QueuedView>,
-    /// The workers, ascending.
+    /// The workers, in the order of their numbers.
     pub workers: Vec<WorkerView>,
-    /// Sums over the run.
+    /// The queue's counters, summed over the whole run.
     pub counts: &'w WorkCounters,
 }
 
 /// A message of the work queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct QueuedView {
-    /// The record.
+    /// The record that the message carries.
     pub item: WorkItem,
     /// Number of deliveries.
     pub receives: u32,
@@ -47,17 +47,16 @@ pub struct QueuedView {
 
 /// A worker of the work queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct WorkerView {
-    /// The worker's node.
     pub node: NodeId,
-    /// State of the worker.
     pub state: WorkerState,
-    /// The record that it is processing.
+    /// The record that the worker is processing.
     pub works_on: Option<WorkItem>,
 }
 
 impl QueueView<'_> {
-    /// Highest number of messages listed per kind.
+    /// The maximum number of messages in each of the lists `next`, `held` and `dead`.
     pub const SHOWN: usize = 32;
 }
 
@@ -78,7 +77,7 @@ impl WorkNodes {
 }
 
 impl World {
-    /// The work queue beside the topic; `None` without `queue.workers`.
+    /// The state of the work queue that is compared with a Kafka topic; `None` without `queue.workers`.
     #[must_use]
     pub fn work_queue(&self) -> Option<QueueView<'_>> {
         let work = self.nodes.work.as_ref()?;

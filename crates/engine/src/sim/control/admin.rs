@@ -20,7 +20,7 @@ pub(crate) struct ControllerCall {
 }
 
 impl World {
-    /// Makes a call about a group.
+    /// Makes the admin client send a request about a group to the group's coordinator.
     pub(crate) fn ask_coordinator(&mut self, group: &str, work: Work, command: &Command, cause: EventId) {
         let call = AdminTask {
             group: group.into(),
@@ -52,7 +52,7 @@ impl World {
         });
     }
 
-    /// Sends the active controller a request that prepares a new client.
+    /// Sends the active controller a request that prepares the cluster for a new client, without a command behind it.
     pub(crate) fn ask_controller_for_client(&mut self, request: AdminRequest, cause: EventId) {
         self.administer(ControllerCall {
             request,
@@ -62,7 +62,8 @@ impl World {
         });
     }
 
-    /// Queues the requests that a system has just made. They are not repeated, because the system looks again.
+    /// Queues the admin requests that a system has just made. They are not retried, because the system itself checks
+    /// again.
     #[inline(never)]
     pub(crate) fn queue_admin_requests(&mut self) {
         for (request, cause) in self.outbox.admin.drain(..) {
@@ -76,7 +77,7 @@ impl World {
         }
     }
 
-    /// Gives an administrator's request to a running node, which answers immediately.
+    /// Delivers an admin request to a running node without the network. Returns the error if the node refuses it.
     pub(crate) fn ask_at_once(&mut self, node: NodeId, request: NodeCommand, cause: EventId) -> Result<(), ErrorCode> {
         let before = self.trace.count();
         self.order(node, request, cause);
@@ -97,7 +98,8 @@ impl World {
         self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)
     }
 
-    /// Lets a follower stop copying a partition. `None` is a partition whose topic does not exist.
+    /// Makes a follower stop replicating a partition. `partition` is `None` if its topic does not exist. Fails if the
+    /// partition has no running leader, or if `follower` is not a running follower of it.
     pub(crate) fn fall_behind(
         &mut self,
         partition: Option<PartitionId>,

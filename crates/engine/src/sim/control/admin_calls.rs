@@ -10,7 +10,7 @@ use crate::trace::{AdminCall, Fields};
 use crate::wire::{AdminRequest, ConfigEntry};
 
 impl World {
-    /// Carries out a call. `command` is the whole action, and `cause` its event.
+    /// Executes an admin call of one of Kafka's tools. `command` is the whole action, and `cause` its event.
     pub(crate) fn admin_call(
         &mut self,
         call: AdminCall,
@@ -102,7 +102,8 @@ impl World {
         }
     }
 
-    /// The request that makes the simulation follow a config of a share group or a default quota.
+    /// Applies an altered config to the simulation. Returns the follow-up request that a config of a share group or a
+    /// default quota needs.
     fn effect_of(&mut self, entry: &ConfigEntry) -> Option<AdminRequest> {
         let value = entry.value.as_deref();
         match entry.resource.split_once('/')? {
@@ -117,7 +118,7 @@ impl World {
         }
     }
 
-    /// Whether a call of an administrator has no result yet.
+    /// Whether an admin call is still in flight.
     #[must_use]
     pub fn is_admin_busy(&self) -> bool {
         self.nodes.admin.0.is_busy() || self.queue.any(|due| matches!(due, Due::Admin(_)))
@@ -135,7 +136,8 @@ impl World {
         })
     }
 
-    /// The field `replicas`, such as `1.2.3/2.3.1`: the brokers of each partition, by their ids.
+    /// Parses the field `replicas`, such as `1.2.3/2.3.1`, into the brokers of each partition. Fails with
+    /// `INVALID_REPLICA_ASSIGNMENT` for an unknown broker id.
     pub(crate) fn assignment(&self, fields: &Fields) -> Result<Vec<Vec<BrokerId>>, ErrorCode> {
         let broker = |id: &str| {
             let found = id
@@ -157,7 +159,7 @@ impl World {
         found.ok_or(ErrorCode::UnknownTopicOrPartition)
     }
 
-    /// Fields such as `orders-0=17,orders-1`.
+    /// Parses fields such as `orders-0=17,orders-1` into partitions, each with an optional offset.
     fn partitions_in(&self, fields: &Fields) -> Result<Vec<(PartitionId, Option<Offset>)>, ErrorCode> {
         let offset = |text: &str| text.parse::<i64>().ok().and_then(|offset| offset.try_into().ok());
         let mut partitions = Vec::new();
@@ -175,7 +177,7 @@ impl World {
         self.controllers().find(|controller| controller.number() == active)
     }
 
-    /// A broker whose process runs.
+    /// Returns a broker, or `None` if its process is not running.
     #[must_use]
     pub fn running_broker(&self, id: BrokerId) -> Option<&crate::server::broker::Broker> {
         self.broker(id).filter(|_| self.is_running(NodeId::from(id)))

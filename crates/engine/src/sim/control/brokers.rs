@@ -1,4 +1,4 @@
-//! Adds brokers to a running cluster, spreads topics over them, and takes brokers away.
+//! Adds brokers to a running cluster, reassigns topics to them, and removes brokers.
 
 use crate::base::{BrokerId, ErrorCode, EventId, NodeId};
 use crate::server::controller::java_random::JavaRandom;
@@ -42,7 +42,8 @@ impl World {
         self.queue.push(self.now, Due::Start { node: id.into(), cause });
     }
 
-    /// Why a broker cannot be removed now; `None` if it can. Kafka itself would let it go with its replicas.
+    /// Returns why a broker cannot be removed now, or `None` if it can. Kafka itself would allow the removal of a
+    /// broker that still has replicas.
     #[must_use]
     pub fn why_not_removable(&self, broker: BrokerId) -> Option<&'static str> {
         let image = self.image();
@@ -93,8 +94,8 @@ impl World {
         }
     }
 
-    /// Places a topic, or all topics, on these brokers as if they were new, and starts to move them
-    /// (`ReassignPartitionsCommand`). The present places do not count, so more copies move than would have to.
+    /// Places a topic, or all topics, on the brokers `to` as if they were new, and starts the reassignment
+    /// (`ReassignPartitionsCommand`). The current assignment is ignored, so more replicas move than necessary.
     pub(super) fn reassign_topics(&mut self, only: Option<&str>, to: &[BrokerId], command: &Command, cause: EventId) {
         match self.generate_reassignment(only, to) {
             Ok(_) if self.image().partitions.values().any(PartitionState::is_reassigning) => {

@@ -14,8 +14,8 @@ use std::sync::Arc;
 
 impl World {
     /// Starts a process with a consumer and a producer that do nothing until they are called. The producer can write to
-    /// `topics`, as [`Destination::Output`](crate::local_call::Destination::Output) of their place; its own
-    /// topic must exist. Returns the consumer's number, or `None` if there is no room.
+    /// `topics`, as [`Destination::Output`](crate::local_call::Destination::Output) with their index; its own topic
+    /// must exist. Returns the consumer's number, or `None` if the limit of consumers or keys is reached.
     pub fn open_client(
         &mut self,
         consumer: ConsumerConfig,
@@ -40,7 +40,7 @@ impl World {
         Some(number)
     }
 
-    /// Calls the consumer of a client.
+    /// Calls a method on the consumer of a client that `open_client` has started.
     pub fn call_consumer(&mut self, client: u8, call: ConsumerCall) {
         self.order(NodeId::Consumer(client), NodeCommand::Call(call), 0);
     }
@@ -50,7 +50,8 @@ impl World {
         self.tell(NodeId::Relay(client), Input::LocalCall(call), 0);
     }
 
-    /// A client, with [the results](ConsumerApp::results) of its consumer and its producer.
+    /// Returns a manually driven client, with [the results](ConsumerApp::results) of its consumer and its producer.
+    /// `None` if no client has that number.
     pub fn client(&mut self, client: u8) -> Option<&mut ConsumerApp> {
         match self.nodes.get(NodeId::Consumer(client))? {
             (Node::Consumer(app), _) => Some(app),
@@ -58,7 +59,7 @@ impl World {
         }
     }
 
-    /// The texts of keys and values, to add those of records that are sent by hand.
+    /// The dictionary of keys and values, so that the caller can add those of the records it sends manually.
     pub fn dictionary_mut(&mut self) -> &mut crate::base::Dictionary {
         Arc::make_mut(&mut self.dictionary)
     }
@@ -66,7 +67,7 @@ impl World {
     /// Sends an administrator's request to the active controller.
     ///
     /// # Errors
-    /// The controller's, or `REQUEST_TIMED_OUT` if none is active.
+    /// The controller's error, or `REQUEST_TIMED_OUT` if no controller is active.
     pub fn ask_active_controller(&mut self, request: AdminRequest) -> Result<(), ErrorCode> {
         let controller = self.active_controller().ok_or(ErrorCode::RequestTimedOut)?;
         self.ask_at_once(NodeId::Controller(controller), NodeCommand::Admin(request), 0)
@@ -93,7 +94,8 @@ impl World {
         self.broker(broker)?.replica(partition)
     }
 
-    /// A group's committed offset, as its coordinator has it. `None` if the group does not exist.
+    /// A group's committed offset, as its coordinator has it. `None` if the group does not exist, and `Some(None)` if
+    /// it has no offset for the partition.
     #[must_use]
     pub fn committed_offset(&self, group: &str, partition: PartitionId) -> Option<Option<Offset>> {
         self.group_named(group).map(|(_, group)| group.committed(partition))

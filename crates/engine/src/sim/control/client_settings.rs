@@ -8,7 +8,8 @@ use crate::wire::{Acl, AclOperation, ConfigEntry, QuotaType, ResourceType};
 use std::sync::Arc;
 
 impl World {
-    /// Why a quota has no effect. The cluster stores it all the same, for clients that come later.
+    /// The message for a quota that matches no client. The cluster stores the quota all the same, for clients that come
+    /// later.
     pub const NO_CLIENT_WITH_ID: &str = "no client that this quota limits has this client.id";
 
     /// Reports an accepted request whose quotas limit no client of the run.
@@ -27,7 +28,7 @@ impl World {
         }
     }
 
-    /// Whether a client that such a quota limits has this `client.id`.
+    /// Whether a client to which this type of quota applies has this `client.id`.
     fn has_client(&self, quota: QuotaType, id: &str) -> bool {
         let nodes = &self.nodes;
         match quota {

@@ -290,7 +290,8 @@ impl World {
         self.order(node, order, cause);
     }
 
-    /// Limits a broker's disk. The limit stays when the broker restarts.
+    /// Limits the throughput of a broker's disk, or lifts the limit with `None`. The limit stays when the broker
+    /// restarts.
     fn set_disk(&mut self, broker: BrokerId, bytes_per_s: Option<u64>, cause: EventId) {
         let index = usize::from(broker.0).checked_sub(1);
         if let Some(disk) = index.and_then(|index| self.disks.get_mut(index)) {
@@ -333,12 +334,12 @@ impl World {
         self.note(CommandFact::For { name, command: () }, 0)
     }
 
-    /// The id of a text in the dictionary. Adds the text if it is new.
+    /// Returns the id of a text in the dictionary, and adds the text if it is new. `None` if the dictionary is full.
     pub(crate) fn key(&mut self, text: &str) -> Option<KeyId> {
         Arc::make_mut(&mut self.dictionary).key(text)
     }
 
-    /// The command as the trace keeps it, with the ids of its key or group.
+    /// Converts a command to the form that the trace stores, in which keys and names are dictionary ids.
     fn fact_of(&mut self, command: &Command) -> CommandFact {
         let mut fact = command.fact();
         match (command, &mut fact) {

@@ -17,7 +17,7 @@ use crate::wire::{Acks, Credentials, IsolationLevel, Login, OffsetSpec, Proof, S
 use std::sync::Arc;
 
 const CONSOLE: NodeId = NodeId::System(System::Console);
-/// A day. Longer timeouts are cut, so that sums of times cannot overflow.
+/// The longest timeout: one day. Longer ones are clamped, so that sums of times cannot overflow.
 const LONGEST_MS: u64 = 86_400_000;
 
 pub(super) fn set_time(fields: &Fields, name: &str, time_us: &mut u64, min_ms: u64) {
@@ -32,7 +32,7 @@ fn set_count(fields: &Fields, name: &str, count: &mut u32, least: u64) {
     }
 }
 
-/// Takes the properties of a producer that the simulation follows.
+/// Applies the producer properties in `fields` that the simulation supports to `config`.
 pub(super) fn set_producer_properties(config: &mut ProducerConfig, fields: &Fields) {
     config.acks = match fields.get("acks") {
         Some("0") => Acks::None,
@@ -72,14 +72,15 @@ impl World {
         }
     }
 
-    /// Number of consumers that were ever started. The last one has this number.
+    /// The number of consumers that were ever started, which is also the number of the newest one.
     #[must_use]
     pub fn consumer_count(&self) -> usize {
         self.nodes.consumers.len()
     }
 
-    /// `sasl.username` authenticates with the usual password. The tool has checked that of `signed.in.as`, so that no
-    /// link holds it. Without either, the client is the operator's.
+    /// Returns the login of a console client. `sasl.username` authenticates with the usual password. For
+    /// `signed.in.as`, the tool has already checked the password, so that no link to the run contains it. Without
+    /// either field, returns `None`: the client acts as the operator.
     pub(super) fn console_login(&self, fields: &Fields) -> Option<Arc<Login>> {
         let Some(user) = fields.get("signed.in.as") else {
             return self.setup.login(fields.get("sasl.username")?, Credentials::Valid);
@@ -128,7 +129,7 @@ impl World {
     pub(crate) fn close_console_producer(&mut self) -> Result<(), ErrorCode> {
         let was_open = self.console_producer().is_some();
         self.nodes.systems.retain(|(system, ..)| *system != System::Console);
-        // They would reach the next producer.
+        // Drop the pending messages and timers of this producer, or they would reach the next one.
         self.queue.retain(|due| match due {
             Due::Message(parcel) => parcel.to != CONSOLE,
             Due::Timer { node: to, .. } | Due::LocalCall { to, .. } => *to != CONSOLE,
@@ -145,7 +146,8 @@ impl World {
         });
     }
 
-    /// Sends records, with the field `next` between them. The field `flush` alone ends the wait for `linger.ms`.
+    /// Sends the records in `fields`, which are separated by the field `next`. A lone field `flush` ends the wait for
+    /// `linger.ms` instead.
     pub(crate) fn produce_lines(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
         if fields.iter().eq([("flush", None)]) {
             self.visit_console(cause, &mut ConsoleProducer::flush);
@@ -155,7 +157,8 @@ impl World {
         records.try_for_each(|record| self.produce_line(topic, &Fields(record.to_vec()), cause))
     }
 
-    /// Without the field `value` the record is a tombstone.
+    /// Sends one record with the console producer, which is opened if needed. Without the field `value`, the record is
+    /// a tombstone.
     fn produce_line(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
         if self
             .console_producer()
@@ -182,7 +185,7 @@ impl World {
         Ok(())
     }
 
-    /// Starts a consumer that prints what it reads. It gets the next number.
+    /// Starts a console consumer, which prints what it reads. It gets the next consumer number.
     pub(crate) fn open_console_consumer(
         &mut self,
         group: &str,
@@ -226,13 +229,14 @@ impl World {
             .push((app, Random::named(self.setup.seed, &node.to_string())));
         self.nodes.relays.push(None);
         self.processes.add_consumer(vec![node]);
-        // It is no member that its group should have, so the picture forgets it when it has ended.
+        // A console consumer is not one of its group's configured members, so the picture drops it when it has ended.
         self.retired.push(number);
         self.queue.push(self.now, Due::Start { node, cause });
         Ok(())
     }
 
-    /// The group of the setup that a console consumer works for. A new one is created, but some room is kept.
+    /// Returns the index of the setup's group in which to show a console consumer. Creates a missing group only below
+    /// two thirds of the limit of groups.
     fn group_to_show(&mut self, config: &ConsumerConfig) -> Option<usize> {
         let topics: Option<Vec<usize>> = config.topics.iter().map(|name| self.setup.find_topic(name)).collect();
         match (self.setup.find_group(&config.group), &topics?[..]) {
@@ -271,7 +275,7 @@ fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
     if let Some(names) = fields.get("partition.assignment.strategy") {
         config.strategies = names.split(',').filter_map(Strategy::named).collect();
     }
-    // It never calls `commitSync()`.
+    // The console consumer never calls `commitSync()`, so it commits only with auto-commit.
     config.auto_commit = fields.get("enable.auto.commit") != Some("false");
     set_time(
         fields,

@@ -1,5 +1,5 @@
-//! Topics that are created or deleted during a run. A new topic joins the setup while there is room, so that the page
-//! can show it.
+//! Topics that are created or deleted during a run. A new topic is added to the setup if the setup's limits allow, so
+//! that the page can show it.
 
 use crate::apps::workload::Workload;
 use crate::base::{ErrorCode, EventId, NodeId};
@@ -15,7 +15,7 @@ use crate::trace::Fields;
 use crate::wire::{AdminRequest, ConfigEntry, NewTopic, check_configs, check_topic_name};
 use std::sync::Arc;
 
-/// The fields of `create-topic` that are no configs.
+/// The fields of `create-topic` that are not topic configs.
 const LAYOUT: [&str; 3] = ["partitions", "replication.factor", "replicas"];
 
 /// The configs among the fields of `create-topic`.
@@ -26,7 +26,8 @@ pub(super) fn configs_in(topic: &str, fields: &Fields) -> Vec<ConfigEntry> {
 }
 
 impl Setup {
-    /// Adds a topic with one producer that sends nothing yet. Returns its index; `None` if it exists or has no room.
+    /// Adds a topic with one producer that sends nothing yet. Returns its index, or `None` if the topic exists, is
+    /// internal, or would exceed a limit of the setup.
     fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<usize> {
         let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
         let has_capacity = self.topics.len() < Limits::MAX_TOPICS
@@ -94,7 +95,8 @@ impl World {
         })
     }
 
-    /// The number of partitions, if the cluster has room for them in place of `before`.
+    /// Checks that a topic can grow from `before` to `partitions` partitions, and returns the new count. Fails with
+    /// `POLICY_VIOLATION` above the simulation's limits.
     fn with_spare_capacity(&self, before: u16, partitions: u64) -> Result<u16, ErrorCode> {
         let others = (self.image().partitions.len() - usize::from(before)) as u64;
         let has_capacity =
@@ -104,7 +106,8 @@ impl World {
             .ok_or(ErrorCode::PolicyViolation)
     }
 
-    /// Gives a new topic its sums and its producers. One that had the same name before starts again from nothing.
+    /// Sets up the statistics and the producers of a newly created topic. If a topic of that name existed before, they
+    /// are reset.
     pub(crate) fn adopt_topic(&mut self, new: &NewTopic, cause: EventId) {
         let Some(id) = self.image().topic(&new.name).map(|(id, _)| id) else {
             return;
@@ -119,7 +122,8 @@ impl World {
         let (setup, producers) = (self.setup.clone(), producers_of(&self.setup, topic));
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         if known.is_some() {
-            // The new records must not have the numbers of old ones, which a group or another region may know.
+            // The new records must not reuse the sequence numbers of old ones, which a group or another region may
+            // know.
             let old = std::mem::replace(&mut self.sources[topic], source);
             (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
             self.trace.statistics.restart_topic(topic);
@@ -142,7 +146,8 @@ impl World {
         self.start_producers(topic, cause);
     }
 
-    /// Stops the producers of a deleted topic. Kafka's would create it again with `auto.create.topics.enable`.
+    /// Stops the producers of a deleted topic. Kafka's producers would create it again with
+    /// `auto.create.topics.enable`.
     pub(crate) fn retire_topic(&mut self, name: &Arc<str>, cause: EventId) {
         for (controller, _) in &mut self.nodes.controllers {
             controller.forget_wanted(name);

@@ -18,7 +18,7 @@ use crate::trace::ProcessFault;
 use std::sync::Arc;
 
 impl World {
-    /// Prepares the sums and the downstream service of the next group of the setup.
+    /// Sets up the statistics and the downstream service of the setup's next group.
     pub(crate) fn open_group(&mut self) {
         let (setup, group) = (self.setup.clone(), self.members.len());
         let own = &setup.groups[group];
@@ -47,7 +47,8 @@ impl World {
         }
     }
 
-    /// The index of a group. A new group reads `topic`.
+    /// Returns the index of a group, and first creates it as a reader of `topic` if it does not exist. Fails with the
+    /// reason if the run has its maximum of groups, or the name is in other use.
     pub(crate) fn find_or_create_group(&mut self, name: &str, topic: usize) -> Result<usize, &'static str> {
         if let Some(group) = self.setup.find_group(name) {
             return Ok(group);
@@ -65,8 +66,8 @@ impl World {
         Ok(group)
     }
 
-    /// Starts the next consumer, and its relay if its application sends records to other topics. Returns `None` if the
-    /// numbers are used up.
+    /// Starts the next consumer, and a producer in its process (its relay) if its application sends records to other
+    /// topics. Returns `None` if the consumer numbers are used up.
     fn add_consumer(&mut self, group: usize, role: Role, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
@@ -94,16 +95,17 @@ impl World {
         Some(())
     }
 
-    /// A stand-in that gets a consumer is a group like any other. Keyframes share the setup, so it changes only then.
+    /// Turns a placeholder group, which exists only because each topic needs a group, into a normal one. Keyframes
+    /// share the setup, so it is cloned only if the flag changes.
     pub(in crate::sim) fn take_up_stand_in(&mut self, group: usize) {
         if self.setup.groups[group].is_stand_in {
             Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
         }
     }
 
-    /// Starts consumers, or closes the last ones. A consumer that starts after another has closed gets a new number, as
-    /// a new process would. Numbers end at 255; after that, no more consumers start. A consumer that has crashed or was
-    /// stopped still counts, because it may be restarted.
+    /// Resizes a group to `count` consumers: starts new ones, or closes the last ones. A consumer that starts after
+    /// another has closed gets a new number, as a new process would. Numbers end at 255; after that, no more consumers
+    /// start. A consumer that has crashed or was stopped still counts, because it may be restarted.
     pub(crate) fn resize(&mut self, group: usize, count: u8, command: &Command, cause: EventId) {
         let count = usize::from(count);
         let others = self.wanted_consumers() - self.members[group].len();
@@ -160,7 +162,8 @@ impl World {
         self.nodes.consumers.get(index).map(|(app, _)| app)
     }
 
-    /// The producer in the process of that consumer, for its copies or its results.
+    /// The producer in a consumer's process, which writes its retry records, dead letters or output records. `None` if
+    /// it has none.
     #[must_use]
     pub fn producer_of_consumer(&self, number: u8) -> Option<&Producer> {
         let index = usize::from(number).checked_sub(1)?;
@@ -173,7 +176,7 @@ impl World {
             .map(|(number, app)| (number, app.consumer()))
     }
 
-    /// The applications around those consumers.
+    /// The applications of a group's consumers with their numbers, running or not.
     pub fn consumer_apps_of<'a>(&'a self, group: &'a str) -> impl Iterator<Item = (u8, &'a ConsumerApp)> {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
         let all = numbered.map(|((app, _), number)| (number, app));
@@ -186,7 +189,7 @@ impl World {
         self.dictionary.find_key(name)
     }
 
-    /// The group's state at its coordinator.
+    /// Returns a group's coordinator and the group's state there. `None` if no live broker coordinates such a group.
     pub fn group_named(&self, name: &str) -> Option<(&Broker, &Group)> {
         let brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
         let mut brokers = brokers.filter(|broker| self.is_there(broker.id().into()));

@@ -6,10 +6,10 @@ use crate::trace::{AdminCall, ProcessFault};
 
 /// A command that was refused or had no effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct NotDone {
     /// Time of the refusal, or of the action without effect.
     pub at_us: Micros,
-    /// The command.
     pub command: Command,
     /// Kafka's error; `None` for an action that had no effect.
     pub error: Option<ErrorCode>,
@@ -17,7 +17,7 @@ pub struct NotDone {
     pub why: &'static str,
 }
 
-/// The first entries, and the total counts.
+/// The log of commands that were refused or had no effect: the first entries, the last one, and the total counts.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct NotDoneSoFar {
     first: Vec<NotDone>,
@@ -27,7 +27,7 @@ pub(crate) struct NotDoneSoFar {
 }
 
 impl World {
-    /// Highest number of entries that are kept. Later ones are only counted.
+    /// The maximum number of refused or ineffective commands that are kept. Later ones are only counted.
     pub(crate) const MAX_NOT_DONE: usize = 1_000;
 
     /// The first [`World::MAX_NOT_DONE`] commands that were refused or had no effect, in order of time.
@@ -36,7 +36,7 @@ impl World {
         &self.not_done.first
     }
 
-    /// The last of them.
+    /// The most recent command that was refused or had no effect.
     #[must_use]
     pub fn last_not_done(&self) -> Option<&NotDone> {
         self.not_done.last.as_ref()
@@ -148,7 +148,7 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::LeaderNotAvailable, _) => "a partition has no leader",
         (E::GroupIdNotFound, _) => "there is no such group",
         (E::NonEmptyGroup, _) => "the group has members",
-        // A coordinator's errors for a commit from outside of a group that has members.
+        // A coordinator returns these errors when a non-member commits offsets for a group that has members.
         (E::UnknownMemberId | E::IllegalGeneration | E::StaleMemberEpoch | E::RebalanceInProgress, _) => {
             "the group has members: stop them first"
         }

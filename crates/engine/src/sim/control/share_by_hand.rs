@@ -18,7 +18,7 @@ pub struct ShareGroupDescription {
     pub epoch: i32,
     /// The epoch of the last assignment.
     pub assignment_epoch: i32,
-    /// The members, each with its partitions.
+    /// The members, each with the indexes of its assigned partitions.
     pub members: Vec<(NodeId, Vec<u16>)>,
 }
 
@@ -29,7 +29,8 @@ impl World {
         self.order(NodeId::ShareConsumer(consumer), NodeCommand::Lead(call), 0);
     }
 
-    /// The results that a driven application has received.
+    /// The call results that a manually driven share consumer has received. `None` if there is no such consumer, or if
+    /// it is not driven manually.
     pub fn share_hand(&mut self, consumer: u8) -> Option<&mut ShareByHand> {
         let index = usize::from(consumer).checked_sub(1)?;
         self.nodes.share_consumers.get_mut(index)?.0.hand_mut()
@@ -67,8 +68,8 @@ impl World {
         self.share_states.letters.letters(topic)
     }
 
-    /// The partitions in which a share group has state, with its offsets. `None` for a partition in which it has not
-    /// finished or released any record yet.
+    /// Returns the partitions in which a share group has state, each with the group's offsets. The offsets are `None`
+    /// if the group has not finished or released any record there yet.
     #[must_use]
     pub fn share_offsets(&self, group: &str) -> Vec<(u16, Option<ShareOffsets>)> {
         let id: GroupId = group.into();
@@ -85,7 +86,7 @@ impl World {
         replica.map_or(0, |replica| replica.high_watermark)
     }
 
-    /// DescribeShareGroups; `None` if the group does not exist.
+    /// Describes a share group, as DescribeShareGroups does. `None` if the group does not exist.
     #[must_use]
     pub fn describe_share_group(&self, group: &str) -> Option<ShareGroupDescription> {
         let mut brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
@@ -112,7 +113,8 @@ impl World {
         }
     }
 
-    /// Whether a share group has this name. A new coordinator knows an empty one only by its state.
+    /// Whether a share group has this name. After a coordinator change, an empty group is known only from its stored
+    /// state.
     #[must_use]
     pub fn is_share_group(&self, group: &str) -> bool {
         self.describe_share_group(group).is_some() || self.share_states.has_group(group)
@@ -124,7 +126,8 @@ impl World {
         &self.share_states
     }
 
-    /// Sets start offsets, and deletes the state of partitions without one. That creates a group that does not exist.
+    /// Sets a share group's start offsets, and deletes the state of partitions given without one. Creates the group if
+    /// it does not exist. Fails with `NON_EMPTY_GROUP` while it has members.
     pub(crate) fn alter_share_offsets(
         &mut self,
         group: &str,
@@ -167,7 +170,7 @@ impl World {
         self.alter_share_offsets(group, &all)
     }
 
-    /// DeleteGroups.
+    /// Deletes a share group and its state, as DeleteGroups does.
     ///
     /// # Errors
     /// As [`World::reset_share_offsets`].
@@ -181,7 +184,8 @@ impl World {
         Ok(())
     }
 
-    /// Makes the leaders read the states again that an administrator has changed. In Kafka, a state epoch does that.
+    /// Makes the partition leaders reload the share states that an administrator has changed. In Kafka, a state epoch
+    /// does that.
     pub(in crate::sim) fn forget_altered_share_states(&mut self) {
         for key in std::mem::take(&mut self.share_states.altered) {
             for (broker, _) in &mut self.nodes.brokers {

@@ -6,9 +6,9 @@ use crate::sim::{Command, World};
 use crate::wire::{ConfigDefinition, ConfigEntry, ShareConfig};
 
 impl World {
-    /// Why an accepted config has no effect.
+    /// The message for a config that the cluster accepts, but that is not simulated.
     pub const NOT_SIMULATED: &str = "the simulation does not follow one of its configs";
-    /// Why `flush.ms` has no effect, here and in Kafka (`LogManager.flushDirtyLogs`).
+    /// The message for `flush.ms` when it has no effect, here as in Kafka (`LogManager.flushDirtyLogs`).
     pub const NO_FLUSHER: &str = "no broker checks flush.ms without log.flush.scheduler.interval.ms";
 
     /// Reports an accepted request with a config that changes nothing.
@@ -22,9 +22,9 @@ impl World {
         }
     }
 
-    /// The entries of one request that the simulation does not follow.
+    /// Returns the config entries of one request that have no effect in the simulation.
     pub fn configs_not_simulated(entries: &[ConfigEntry]) -> impl Iterator<Item = &ConfigEntry> {
-        // Kafka's tools throttle both sides at once. The follower's throttle then stands for both.
+        // Kafka's tools throttle the leader and the follower at once. The follower's throttle then simulates both.
         let has_follower = |entry: &ConfigEntry| {
             let throttle = entry.name.strip_prefix("leader.");
             throttle.is_some()

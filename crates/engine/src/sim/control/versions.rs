@@ -7,17 +7,18 @@ use crate::sim::{Node, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};
 use crate::wire::{AdminRequest, Feature, FeatureLevels, FeatureUpdate, KafkaVersion, UpgradeType};
 
-/// How often a restart looks whether the old process has ended.
+/// The interval at which a restart checks whether the old process has ended.
 const LOOK_US: Micros = 250_000;
 
 impl World {
-    /// The finalized levels.
+    /// The cluster's finalized feature levels.
     #[must_use]
     pub fn features(&self) -> FeatureLevels {
         self.image().features.unwrap_or_else(|| self.setup.formatted())
     }
 
-    /// The version of a broker's or a controller's process, or of its last one. `None` for any other node.
+    /// The Kafka version of a broker's or a controller's process, or of its last one if it is down. `None` for any
+    /// other node.
     #[must_use]
     pub fn version_of(&self, node: NodeId) -> Option<KafkaVersion> {
         match node {
@@ -27,7 +28,7 @@ impl World {
         }
     }
 
-    /// Whether the run began with an old version or old levels, or has a node with an old version now.
+    /// Whether the run began with an old Kafka version or old feature levels, or has a node with an old version now.
     #[must_use]
     pub fn uses_versions(&self) -> bool {
         let newest = KafkaVersion::V4_4;
@@ -36,7 +37,7 @@ impl World {
             || self.controllers().any(|controller| controller.version() < newest)
     }
 
-    /// An update of these levels.
+    /// Builds a request to update these feature levels, which includes the current versions of the controllers.
     #[must_use]
     pub fn feature_update(&self, kind: UpgradeType, levels: Vec<(Feature, u8)>) -> FeatureUpdate {
         let controllers = self.controllers().map(Controller::version).collect();
@@ -54,7 +55,8 @@ impl World {
         AdminRequest::UpdateFeatures(self.feature_update(UpgradeType::Upgrade, levels))
     }
 
-    /// The request for fields such as `group.version=0`. `kind` is the name of an [`UpgradeType`].
+    /// Parses fields such as `group.version=0` into an UpdateFeatures request. `kind` is the name of an
+    /// [`UpgradeType`].
     pub(super) fn features_in(&self, kind: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         let kind = UpgradeType::ALL.into_iter().find(|known| known.name() == kind);
         let level = |(name, level): (&str, Option<&str>)| Some((Feature::named(name)?, level?.parse().ok()?));

@@ -1,4 +1,4 @@
-//! Brings the ledgers and the adopted groups up to date with the events of the brokers.
+//! Updates the ledgers of real clients' records, and their groups in the setup, from the events of the brokers.
 
 use crate::base::{Offset, PartitionId};
 use crate::log::Log;
@@ -8,8 +8,8 @@ use crate::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl World {
-    /// Calls `act` with the ledger of a partition and its authoritative log. The log has a high watermark if it is that
-    /// of a leader.
+    /// Calls `act` with the ledger of a partition and its authoritative log. The log comes with a high watermark only
+    /// if it is the leader's.
     pub(super) fn with_ledger<T>(
         &mut self,
         partition: PartitionId,
@@ -28,7 +28,7 @@ impl World {
                 let leader = self.leader_replica(partition).filter(|_| authoritative_replica.leads);
                 Some((log, leader.map(|replica| replica.high_watermark)))
             }
-            // All its disks are lost.
+            // All replicas of the partition have lost their disks.
             Some(None) => {
                 empty = Log::default();
                 Some((&empty, None))
@@ -95,7 +95,7 @@ impl World {
         }
     }
 
-    /// Lets go of the records of deleted topics. What was lost before stays in the report.
+    /// Frees the tracked records of deleted topics. Records that were lost before the deletion stay in the report.
     fn forget_deleted_topics(&mut self) {
         let mut ledgers = std::mem::take(&mut self.externals.ledgers);
         let mut positions = std::mem::take(&mut self.externals.fetched_to);

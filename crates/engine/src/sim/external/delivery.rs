@@ -1,4 +1,4 @@
-//! The messages of brokers to real clients.
+//! Delivers the messages of brokers to real clients.
 
 use super::{Externals, LateAnswer, OpenWrite};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
@@ -13,8 +13,8 @@ use crate::wire::{
 const OVERDUE_US: Micros = 1_000_000;
 
 impl World {
-    /// Looks at the messages that a broker is about to send. A closed connection carries none, and an answer that is to
-    /// be lost closes its connection instead.
+    /// Filters the messages that a broker is about to send to real clients. Drops those on closed connections, and
+    /// replaces an acknowledgement that a fault is to lose with a disconnect.
     pub(in crate::sim) fn filter_for_externals(&mut self, broker: NodeId) {
         let (externals, trace, now) = (&mut *self.externals, &mut self.trace, self.now);
         self.outbox.messages.retain_mut(|(to, message, _, cause)| {
@@ -179,7 +179,8 @@ impl Externals {
         }
     }
 
-    /// A share consumer gets whole batches, but only the acquired records count.
+    /// Counts the records of a ShareFetch response as fetched. A share consumer gets whole batches, but only the
+    /// acquired records count.
     fn on_acquired(&mut self, client: u8, response: &ShareFetchResponse) {
         for fetched in &response.partitions {
             for range in &fetched.acquired {
@@ -190,7 +191,8 @@ impl Externals {
         }
     }
 
-    /// Notes the writes of a client that have waited so long that its new write may repeat them.
+    /// Marks a client's writes as overdue if they have been in flight so long that its new write may be a retry of
+    /// them.
     pub(super) fn note_overdue_writes(&mut self, client: u8, now: Micros) {
         let sockets = self.sockets.values_mut().filter(|socket| socket.client == client);
         for socket in sockets {

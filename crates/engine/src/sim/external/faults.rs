@@ -1,4 +1,5 @@
-//! Faults for a script that does not know the application: which broker it writes to, and what has failed before.
+//! Faults for a script that tests an unknown real application: they need no knowledge of which broker it writes to, or
+//! of what has failed before.
 
 use super::Externals;
 use crate::base::{NodeId, NodeSet};
@@ -6,7 +7,7 @@ use crate::sim::{Command, ProcessState, World};
 use crate::trace::{LeaderFault, ProcessFault};
 
 impl World {
-    /// Applies a fault to the leader of the partition that a real client has written last. Without one, it is the
+    /// Applies a fault to the leader of the partition that a real client wrote to last. Before any such write, uses the
     /// first partition of the first topic.
     pub(in crate::sim) fn fault_leader(&mut self, fault: LeaderFault, command: &Command) {
         let first = || Some(self.trace.statistics.id(0)?.partition_at(0));
@@ -72,13 +73,13 @@ impl World {
         }
     }
 
-    /// Whether an answer is to be lost, and is not lost yet.
+    /// Whether an injected fault still waits to drop an acknowledgement to a real client.
     #[must_use]
     pub fn waits_to_lose_answer(&self) -> bool {
         self.externals.next_loses_answer || self.externals.clients.iter().any(|client| client.loses_answer)
     }
 
-    /// The state of a node's process. A node that cannot fail runs.
+    /// The state of a node's process. A node that cannot have faults is always `Running`.
     #[must_use]
     pub fn process_state(&self, node: NodeId) -> ProcessState {
         self.processes
@@ -93,7 +94,7 @@ impl World {
 }
 
 impl Externals {
-    /// Whether the acknowledgement for this client is lost. That happens once.
+    /// Returns whether to drop the acknowledgement for this client, and clears the fault so that it applies only once.
     pub(super) fn takes_answer(&mut self, client: u8) -> bool {
         std::mem::take(&mut self.client(client).loses_answer) || std::mem::take(&mut self.next_loses_answer)
     }

@@ -1,8 +1,8 @@
-//! Tells the topics in which a framework keeps its own data from those of an application. Only their names show that.
+//! Distinguishes the internal topics of frameworks from the topics of applications, by their names alone.
 
 use crate::sim::{Focus, World};
 
-/// Kafka Streams puts these behind the `application.id` and the name of a store.
+/// The suffixes of the internal topics of Kafka Streams. They follow the `application.id` and the name of a store.
 const STREAMS_ENDINGS: [&str; 4] = [
     "-changelog",
     "-repartition",
@@ -11,7 +11,8 @@ const STREAMS_ENDINGS: [&str; 4] = [
 ];
 
 impl World {
-    /// The framework that owns a topic of that name. For a stream application, that is the name of its group.
+    /// Returns the framework that owns a topic of that name, or `None` for an application's topic. For Kafka Streams,
+    /// returns the name of the application's group.
     pub(super) fn framework_of<'n>(&self, name: &'n str) -> Option<&'n str> {
         let words = || name.split(['-', '_', '.']);
         let last = words().next_back().unwrap_or_default();
@@ -41,8 +42,8 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// The framework that has made the topic for its own data, such as `Connect`. For a stream application, that is the
-    /// name of its group. `None` for the topic of an application, and for each topic of a scenario.
+    /// The framework that created the topic for its internal data, such as `Connect`. For Kafka Streams, that is the
+    /// name of the application's group. `None` for the topic of an application, and for each topic of a scenario.
     #[must_use]
     pub fn framework(self) -> Option<&'w str> {
         let topic = Some(self.topic()).filter(|topic| topic.is_created_by_client)?;

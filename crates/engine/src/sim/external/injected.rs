@@ -1,4 +1,5 @@
-//! The errors that a test injects. The broker does not get what fails, so it changes nothing.
+//! Errors that a test injects into the requests of real clients. The failing part of a request never reaches the
+//! broker, so it has no effect.
 
 use super::InjectedErrorReport;
 use crate::base::{ErrorCode, NodeId};
@@ -6,11 +7,11 @@ use crate::sim::World;
 use crate::trace::Fact;
 use crate::wire::{Api, ExternalRequest, InjectedError, RefusedPartition, RequestBody, ResponseBody, SocketId};
 
-/// What the response to a request has to say, besides what the broker says.
+/// The injected errors to merge into the broker's response to one request.
 #[derive(Debug, Clone)]
 pub(super) struct Failure {
     pub(super) correlation: u32,
-    /// The kind and the error of a request that fails as a whole.
+    /// The API and the error, if the request fails as a whole.
     whole: Option<(Api, ErrorCode)>,
     partitions: Vec<RefusedPartition>,
 }
@@ -50,8 +51,8 @@ impl World {
         }
     }
 
-    /// Takes what fails out of a request. One that fails as a whole becomes ApiVersions, so that a silent broker is
-    /// still silent.
+    /// Removes the failing partitions from a request, and returns their errors. A request that fails as a whole is
+    /// replaced by ApiVersions, so that an unresponsive broker still gives no response.
     pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> Failure {
         let (api, error) = (body.api(), injected.error());
         let named = body.partitions().map(|(_, all)| all).unwrap_or_default();
@@ -68,7 +69,7 @@ impl World {
             error,
         }));
         let has_rest = partitions.len() < named.len() && body.leave_out(&fails);
-        // The gateway puts the errors of topics into the metadata.
+        // For a metadata request, the gateway puts the topic errors into the response.
         let whole = (!has_rest && api != Api::TopicMetadata).then_some((api, error));
         if whole.is_some() {
             *body = RequestBody::ApiVersions;

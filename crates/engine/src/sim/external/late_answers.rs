@@ -1,16 +1,17 @@
-//! The answers of a former leader that come when its client may have given up on them.
+//! Late responses of a stale leader, which arrive when the client may have timed out.
 //!
-//! A leader that wakes up acknowledges the writes that have waited for it, and these are lost. One client takes that as
-//! stored. Another has ignored the answer, and sends the records again. Only the retry tells them apart.
+//! A leader that resumes after a pause acknowledges the writes that have waited for it, and these are lost. One client
+//! treats them as stored. Another has ignored the response, and sends the records again. Only the retry tells the two
+//! apart.
 
 use crate::base::{Micros, Offset};
 use crate::sim::World;
 use crate::sim::ledger::RealWrite;
 
-/// How long after the answer a retry counts: the default of `delivery.timeout.ms`.
+/// How long after a late response a write can count as its retry: the default of `delivery.timeout.ms`.
 const RETRIED_WITHIN_US: Micros = 120_000_000;
 
-/// The acknowledgement of an overdue write.
+/// An acknowledgement that arrived so late that the client may have timed out.
 #[derive(Debug, Clone)]
 pub(super) struct LateAnswer {
     pub(super) write: RealWrite,
@@ -19,7 +20,8 @@ pub(super) struct LateAnswer {
 }
 
 impl World {
-    /// Takes back each late acknowledgement of lost records that their client has stored again.
+    /// Withdraws each late acknowledgement of lost records whose retry has been stored, so that they no longer count as
+    /// lost.
     pub(super) fn withdraw_late_answers(&mut self) {
         let (externals, now) = (&mut *self.externals, self.now);
         externals.late_answers.retain(|late| {

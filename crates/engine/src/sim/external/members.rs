@@ -1,4 +1,4 @@
-//! The real members of the groups that are drawn, as their coordinators know them.
+//! The real clients that are members of the setup's groups, as their coordinators know them.
 
 use crate::base::{Dictionary, KeyId, MemberId, NodeId, Offset, PartitionId};
 use crate::server::coordinator::Group;
@@ -9,17 +9,17 @@ use tiny_sort::stable::sort_by_key;
 
 /// A real client in a group.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct RealMember<'w> {
-    /// The number of the consumer that stands for it in a picture. No simulated consumer has it. It can change when
-    /// another member joins or leaves.
+    /// The consumer number under which pictures draw the member. No simulated consumer has this number. It can change
+    /// when another member joins or leaves.
     pub number: u8,
-    /// The index of its group in the setup.
+    /// The index of the member's group in the setup.
     pub group: usize,
     /// The member's group at the coordinator.
     pub at_coordinator: &'w Group,
-    /// The member id.
     pub id: &'w MemberId,
-    /// The member's client. Members with one `client.id` have the same.
+    /// The node of the member's client. Members with the same `client.id` share a node.
     pub client: NodeId,
     /// The member's `client.id`.
     pub client_id: &'w Arc<str>,
@@ -28,7 +28,8 @@ pub struct RealMember<'w> {
 }
 
 impl World {
-    /// The real members of the setup's groups, as many as a picture has room for.
+    /// Returns the real clients that are members of the setup's groups, up to the number of consumers that a picture
+    /// can show.
     #[must_use]
     pub fn real_members(&self) -> Vec<RealMember<'_>> {
         if !self.has_external_clients() {
@@ -56,8 +57,9 @@ impl World {
         shown.take(Limits::MAX_CONSUMERS.into()).collect()
     }
 
-    /// The indexes of the setup's groups in which a real client has a partition. A fetch names no group, so it only
-    /// counts for a group if there is no other. All consumers of kafkajs or librdkafka have one `client.id` by default.
+    /// Returns the indexes of the setup's groups in which a real client is assigned `partition`. A fetch names no
+    /// group, so it is attributed to one only if there is exactly one. There can be several, because all consumers of
+    /// kafkajs or librdkafka share a `client.id` by default.
     #[must_use]
     pub fn groups_fetching(&self, client: NodeId, partition: PartitionId) -> Vec<usize> {
         let Some(topic) = self.trace.statistics.topic_with(partition.topic) else {
@@ -73,8 +75,8 @@ impl World {
         self.trace.statistics.groups_reading(topic).filter(has_it).collect()
     }
 
-    /// How far a member has fetched a partition. If none of its fetches [counts](World::groups_fetching), that is its
-    /// group's commit.
+    /// The offset up to which a member has fetched a partition. Falls back to its group's committed offset if no fetch
+    /// can be [attributed](World::groups_fetching) to the group.
     #[must_use]
     pub fn position_of(&self, member: &RealMember, partition: PartitionId) -> Option<Offset> {
         let fetched = self.externals.fetched_to.get(&(member.group, member.client, partition));
@@ -83,7 +85,8 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// Whether only real clients can have read for the group. No broker knows what they have processed.
+    /// Whether real clients have connected and the group has no simulated consumer. No broker knows what the members of
+    /// such a group have processed.
     #[must_use]
     pub fn is_real_group(self) -> bool {
         self.has_external_clients() && self.consumers_of(self.group().name()).next().is_none()
@@ -117,7 +120,8 @@ impl<'w> Focus<'w> {
         numbers.map(move |number| self.world().dictionary.client_id(*number))
     }
 
-    /// Records per second that were sent to the topic in the last seconds. Real clients have no rate in the setup.
+    /// The number of records per second that were sent to the topic in the last seconds. It is measured, because real
+    /// clients have no rate in the setup.
     #[must_use]
     pub fn measured_rate(self) -> u32 {
         let rates = self.writes().partitions.iter().map(|own| own.in_per_s(self.now));

@@ -1,5 +1,6 @@
-//! Real clients. Each `client.id` is a node, and each of its connections a channel. Their messages cross the simulated
-//! links, so delays and cuts apply, and the brokers treat them like any other.
+//! Real clients, which connect from outside the simulation. Each `client.id` is a node, and each of its connections a
+//! channel. Their messages cross the simulated links, so delays and cuts apply, and the brokers treat them like any
+//! other.
 //!
 //! **Invariant:** the world knows of a real client only what it has sent, and what has reached it.
 
@@ -49,7 +50,7 @@ use vacancies::Adopted;
 /// The real clients of a world, and what became of their records.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Externals {
-    /// By number, from 1. The dictionary has their ids.
+    /// The clients, in the order of their numbers, which start at 1. The dictionary has each one's `client.id`.
     clients: Vec<Client>,
     sockets: BTreeMap<SocketId, Socket>,
     names: RecordNames,
@@ -57,27 +58,28 @@ pub(crate) struct Externals {
     recent: RecentRecords,
     late_answers: Vec<LateAnswer>,
     adopted: Adopted,
-    /// By group of the setup, client and partition: the end of the last records that the client has got for the group.
+    /// The end offset of the last records that a client has fetched for a group, by group index, client and partition.
     fetched_to: BTreeMap<(usize, NodeId, PartitionId), Offset>,
-    /// The last event that the ledgers have seen.
+    /// The last trace event that the partition ledgers have processed.
     absorbed: EventId,
     /// Number of the deleted topics that the ledgers know of.
     deleted_topics: usize,
-    /// The partition of the last write.
+    /// The partition that a real client wrote to last.
     last_written: Option<PartitionId>,
     /// The `acks` of the last write to each topic.
     acks: BTreeMap<TopicId, Acks>,
-    /// Whether the next client that gets an acknowledgement loses it.
+    /// Whether the next acknowledgement to any real client is to be dropped, as an injected fault.
     next_loses_answer: bool,
     injected: Vec<InjectedErrorReport>,
-    /// `None` until [`World::take_output`] is called, because nothing takes the output of a replay.
+    /// The responses and disconnects that have reached real clients. `None` until [`World::take_output`] is called,
+    /// because nothing takes the output of a replay.
     output: Option<Vec<ExternalOutput>>,
 }
 
-/// All connections with one `client.id`.
+/// The state of one real client, which comprises all connections with one `client.id`.
 #[derive(Debug, Clone, Default)]
 struct Client {
-    /// Records in its requests, with those that it has sent again.
+    /// The number of records in the client's Produce requests, including retries.
     sent: u64,
     acknowledged: u64,
     fetched: u64,
@@ -91,14 +93,14 @@ struct Client {
 struct Socket {
     client: u8,
     broker: BrokerId,
-    /// `None` until its client has authenticated.
+    /// The authenticated user; `None` until the client has authenticated.
     user: Option<Arc<str>>,
     correlation: u32,
-    /// The injected errors of its open requests, the oldest first.
+    /// The errors injected into the connection's requests in flight, the oldest first.
     failures: VecDeque<Failure>,
-    /// The broker has closed it. Nothing gets through after that.
+    /// Whether the broker has closed the connection. Nothing gets through after that.
     is_closed: bool,
-    /// The writes without a response, the oldest first.
+    /// The Produce requests in flight, the oldest first.
     writes: VecDeque<OpenWrite>,
     /// The time of the last acknowledgement for each partition.
     acknowledged_us: ShortMap<PartitionId, Micros>,
@@ -109,7 +111,7 @@ struct OpenWrite {
     correlation: u32,
     sent_us: Micros,
     batches: Vec<RealWrite>,
-    /// Whether its client may have given up on it.
+    /// Whether the write has waited so long that its client may have timed out.
     is_overdue: bool,
 }
 
@@ -120,7 +122,8 @@ impl Externals {
 }
 
 impl Focus<'_> {
-    /// The `acks` of the topic's writes: that of the last real one, or else that of the setup's producers.
+    /// The `acks` of the topic's writes: that of the last write by a real client, or else that of the setup's
+    /// producers.
     #[must_use]
     pub fn acks(self) -> Acks {
         let real = self.topic_id().and_then(|id| self.externals.acks.get(&id));
@@ -129,8 +132,9 @@ impl Focus<'_> {
 }
 
 impl World {
-    /// Hands over what a real client has done. It comes after everything else in this microsecond, so a replay must
-    /// call [`World::run_until`] with this moment first. An input for a connection that is not open is ignored.
+    /// Feeds an action of a real client into the simulation. It takes effect after all other events of this
+    /// microsecond, so a replay must call [`World::run_until`] with this time first. An input for a connection that is
+    /// not open is ignored.
     pub fn inject(&mut self, input: &ExternalInput) {
         match input {
             ExternalInput::Open {
@@ -145,7 +149,8 @@ impl World {
         }
     }
 
-    /// What has reached real clients since the last call, in order. The world keeps that from the first call on.
+    /// Returns the responses and disconnects that have reached real clients since the last call, in order. The world
+    /// collects them only from the first call on.
     pub fn take_output(&mut self) -> Vec<ExternalOutput> {
         std::mem::take(self.externals.output.get_or_insert_default())
     }
@@ -224,7 +229,7 @@ impl World {
             client_id: Some(Arc::clone(self.dictionary.client_id(client))),
             body,
         });
-        // The cause of a write is its last record.
+        // A Produce request is caused by the event of its last record.
         let cause = Some(self.trace.count()).filter(|last| *last > before).unwrap_or(0);
         let (from, to) = (NodeId::External(client), broker.into());
         let sent = Sent::from_message(to, &message, message.wire_bytes());
@@ -232,7 +237,7 @@ impl World {
         self.post_external(from, to, message, cause);
     }
 
-    /// Makes the batches of a write, and records an event for each record.
+    /// Converts a real client's Produce request into the simulation's batches, and records an event for each record.
     fn produce_request(&mut self, client: u8, produce: &ExternalProduce) -> ProduceRequest {
         let arrival = Arrival {
             client: NodeId::External(client),
@@ -321,7 +326,7 @@ impl World {
             false => Fact::Disconnected { from: to },
         };
         let cause = self.trace.record(self.now, from, 0, fact);
-        // The broker forgets the connection then, also if it has closed it first.
+        // The disconnect makes the broker forget the connection, even if the broker closed it first.
         self.post_external(from, to, Message::Disconnect(Channel::Socket(id)), cause);
     }
 

@@ -1,27 +1,28 @@
-//! Gives the records of real clients their subjects and numbers. A real client can have any number of keys, so only
-//! the first ones get into the dictionary.
+//! Identifies each record of a real client by a subject (its key) and a sequence number. A real client can have any
+//! number of keys, so only the first ones get into the dictionary.
 
 use crate::base::{Dictionary, KeyId, TopicId};
 use crate::log::{ExternalKey, RecordIdentity};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The most keys of real clients that a run tells apart in its picture.
+/// The maximum number of keys of real clients that a run tells apart in its picture.
 const MAX_KEYS: usize = 10_000;
-/// The most names of their groups that events can show.
+/// The maximum number of group names of real clients that events can show.
 const MAX_GROUPS: usize = 5_000;
 
-/// The subjects of real records.
+/// Assigns subjects and sequence numbers to the records of real clients, and tracks the names of their groups.
 #[derive(Debug, Clone, Default)]
 pub(super) struct RecordNames {
     keys: usize,
     groups: BTreeSet<KeyId>,
-    /// The last number of each subject.
+    /// The last sequence number of each subject, by topic.
     sequences: BTreeMap<(TopicId, KeyId), u32>,
 }
 
 impl RecordNames {
-    /// The subject of a record is its key.
+    /// Gives a record its subject and its next sequence number. The subject is the key, or a placeholder if there is
+    /// none or the limit of keys is reached.
     pub(super) fn identify(
         &mut self,
         topic: TopicId,
@@ -52,7 +53,7 @@ impl RecordNames {
         Arc::make_mut(dictionary).key_of_bytes(&key.text, key.bytes, key.murmur2)
     }
 
-    /// Adds the name of a group to the dictionary. Its coordinator cannot do that.
+    /// Adds the name of a group to the dictionary, because its coordinator cannot.
     pub(super) fn learn_group(&mut self, group: &str, dictionary: &mut Arc<Dictionary>) {
         if self.groups.len() < MAX_GROUPS {
             let known = dictionary.find_key(group);
@@ -67,7 +68,8 @@ impl RecordNames {
     }
 }
 
-/// Keyframes share the dictionary, so it is changed only for a new text.
+/// Returns the id of a placeholder key, and adds it if needed. Keyframes share the dictionary, so it is changed only
+/// for a new text.
 fn stand_in(text: &str, dictionary: &mut Arc<Dictionary>) -> KeyId {
     let known = dictionary.find_key(text);
     known

@@ -5,24 +5,25 @@ use crate::sim::{Focus, World};
 use crate::wire::{ExternalRequest, TransactionalId};
 use std::sync::Arc;
 
-/// The most transactional ids that are kept of one client. Flink takes a new one for each checkpoint.
+/// The maximum number of transactional ids that are tracked per client. Flink takes a new one for each checkpoint.
 const MAX_TRANSACTORS: usize = 32;
 
-/// What ties the writes of one client to groups.
+/// The evidence that links the writes of one real client to consumer groups.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Outputs {
-    /// The oldest first. Several applications can have one `client.id`, but not one `transactional.id`.
+    /// The client's transactional producers, the oldest first. Several applications can share a `client.id`, but not a
+    /// `transactional.id`.
     transactors: Vec<Transactor>,
-    /// The group of its thread, if it is a producer of Kafka Streams.
+    /// The group of the client's stream thread, if the client is a Kafka Streams producer.
     streams_group: Option<GroupId>,
-    /// The group that it has last used as a consumer.
+    /// The group that the client last used as a consumer.
     own_group: Option<GroupId>,
 }
 
 #[derive(Debug, Clone)]
 struct Transactor {
     id: TransactionalId,
-    /// The group whose offsets it commits.
+    /// The group whose offsets the producer commits in its transactions.
     group: Option<GroupId>,
     topics: Vec<TopicId>,
 }
@@ -46,7 +47,7 @@ impl Outputs {
 }
 
 impl World {
-    /// Notes what a request tells about the application of its client.
+    /// Records what a request reveals about the groups and output topics of its client's application.
     pub(super) fn note_outputs(&mut self, client: u8, request: &ExternalRequest) {
         let outputs = &mut self.externals.client(client).outputs;
         match request {
@@ -71,7 +72,8 @@ impl World {
         }
     }
 
-    /// A thread of Kafka Streams has the clients `…-StreamThread-1-consumer` and `…-StreamThread-1-producer`.
+    /// Finds the group of a Kafka Streams producer by its `client.id`. A stream thread has the clients
+    /// `…-StreamThread-1-consumer` and `…-StreamThread-1-producer`.
     fn streams_group_of(&self, producer: u8) -> Option<GroupId> {
         let thread = self.dictionary.client_id(producer).strip_suffix("-producer");
         let thread = thread.filter(|thread| thread.contains("-StreamThread-"))?;
@@ -80,8 +82,9 @@ impl World {
         self.externals.clients[consumer].outputs.own_group.clone()
     }
 
-    /// The index in the setup of the group for which a real client writes to a topic. The offsets in its transactions
-    /// show that, or the `client.id` that Kafka Streams has given it.
+    /// Returns the index of the setup's group for which a real client writes to a topic, or `None` if that is unknown.
+    /// The group is inferred from the offsets in the client's transactions, or from the `client.id` that Kafka Streams
+    /// gave it.
     #[must_use]
     pub fn group_writing(&self, client: NodeId, topic: TopicId) -> Option<usize> {
         let outputs = &self
@@ -96,8 +99,8 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
-    /// The `client.id` of each real client that has written to the topic [for that group](World::group_writing), or
-    /// for none.
+    /// The `client.id` of each real client that has written to the topic [for `group`](World::group_writing). With
+    /// `None`, those that wrote for no known group.
     pub fn real_producers_for(self, group: Option<usize>) -> impl Iterator<Item = &'w Arc<str>> {
         let group_of = move |number: u8| self.group_writing(NodeId::External(number), self.topic_id()?);
         let numbers = self.writes().real_producers.iter();

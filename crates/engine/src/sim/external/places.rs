@@ -1,22 +1,21 @@
-//! Finds the bytes of a record that a picture shows.
+//! Locates the payload bytes of a real client's record that a picture shows.
 
 use crate::base::{BrokerId, KeyId, Offset, PartitionId};
 use crate::log::{Batch, PayloadId};
 use crate::sim::World;
 
-/// Where a real record is.
+/// The location of a real client's record, in its partition and in the stored payloads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct RealRecordPlace {
-    /// The record's partition.
     pub partition: PartitionId,
-    /// The record's offset.
     pub offset: Offset,
-    /// The bytes of its batch, and its place there.
+    /// The id of the batch's payload bytes, and the record's offset delta in that batch.
     pub payload: (PayloadId, u32),
 }
 
 impl RealRecordPlace {
-    /// `None` if no real client has written the batch.
+    /// Returns the location of the record at `index` in `batch`, or `None` if no real client wrote the batch.
     pub(super) fn new(partition: PartitionId, offset: Offset, batch: &Batch, index: usize) -> Option<Self> {
         Some(Self {
             partition,
@@ -27,7 +26,8 @@ impl RealRecordPlace {
 }
 
 impl World {
-    /// The real record at an offset of a broker's replica, if there is one.
+    /// Locates the record at an offset of a broker's replica. `None` if there is no record, or if no real client wrote
+    /// it.
     #[must_use]
     pub fn real_record_at(&self, partition: PartitionId, broker: BrokerId, offset: Offset) -> Option<RealRecordPlace> {
         let entry = self.replica_at(broker, partition)?.log().entries_from(offset).next()?;
@@ -35,7 +35,8 @@ impl World {
         RealRecordPlace::new(partition, offset, &entry.batch, place)
     }
 
-    /// The real record with that subject and number in each topic that is drawn. Reads the leaders' logs.
+    /// Locates the real client's record with that subject and sequence number in each topic of the setup. Scans the
+    /// leaders' logs.
     #[must_use]
     pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordPlace> {
         let in_log = |partition: PartitionId| {

@@ -1,4 +1,4 @@
-//! The verdict on real clients: what the brokers know, and the applications cannot.
+//! The report on real clients: what happened to their records, which the brokers know and the applications cannot.
 
 use super::RealRecordPlace;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
@@ -9,28 +9,28 @@ use crate::trace::{OutcomeCounts, Repeat};
 use serde::{Serialize, Serializer};
 use std::ops::AddAssign;
 
-/// Numbers of records of real clients.
+/// Counts of the records of real clients, by outcome.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct ExternalMetrics {
-    /// The records' acknowledgement has reached the client.
+    /// The number of records whose acknowledgement has reached the client.
     pub acknowledged: u64,
     /// The numbers of records that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub outcomes: OutcomeCounts,
-    /// See [`Repeat::SameTimestamp`].
+    /// The number of records that equal an earlier one, including its timestamp. See [`Repeat::SameTimestamp`].
     pub equal_same_timestamp: u64,
-    /// See [`Repeat::NewTimestamp`].
+    /// The number of records that equal an earlier one, except for the timestamp. See [`Repeat::NewTimestamp`].
     pub equal_new_timestamp: u64,
-    /// Committed, and never sent to a real consumer. Aborted records do not count.
+    /// The number of committed records that were never sent to a real consumer. Aborted records do not count.
     pub never_fetched: u64,
-    /// Sent with `acks=0`. The client takes them as stored.
+    /// The number of records that were sent with `acks=0`. The client treats them as stored.
     pub sent_without_acks: u64,
     /// The number of records that were sent with `acks=0`, and are not committed.
     pub missing_without_acks: u64,
 }
 
 impl ExternalMetrics {
-    /// Number of the records that repeat another in that way.
+    /// The number of records that are duplicates of the kind `repeat`.
     #[must_use]
     pub fn repeats(&self, repeat: Repeat) -> u64 {
         match repeat {
@@ -41,7 +41,8 @@ impl ExternalMetrics {
     }
 }
 
-/// The outcomes that a broker can know, with the keys that scripts read in the verdict's JSON.
+/// Serializes the outcomes that a broker can know (lost, stored twice), under the keys that scripts read in the
+/// verdict's JSON.
 fn with_keys_of_verdict<S: Serializer>(outcomes: &OutcomeCounts, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_map([("lost", outcomes.lost), ("stored_again", outcomes.stored_twice)])
 }
@@ -78,74 +79,73 @@ pub struct ExternalReport {
 }
 
 impl ExternalReport {
-    /// The most records in a list.
+    /// The maximum length of the lists of lost records and of records stored twice.
     pub const LISTED: usize = 100;
 }
 
-/// The requests of one client that have got one injected error.
+/// How often the requests of one kind from one client got one injected error.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct InjectedErrorReport {
     /// Kafka's name of the request.
     pub request: String,
     /// Kafka's name of the error.
     pub error: &'static str,
-    /// The `client.id`.
     pub client_id: String,
-    /// Number of the requests.
+    /// The number of requests that got the error.
     pub times: u64,
 }
 
 /// One topic of an [`ExternalReport`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ExternalTopicReport {
-    /// The topic's name.
     pub topic: String,
-    /// The sums over its partitions.
+    /// The sums over the topic's partitions.
     #[serde(flatten)]
     pub metrics: ExternalMetrics,
 }
 
 /// One client of an [`ExternalReport`]: all connections with one `client.id`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ExternalClientReport {
-    /// The client's node.
     #[serde(skip)]
     pub node: NodeId,
     /// The client's `client.id`.
     pub client_id: String,
-    /// Records in its requests, with those that it has sent again.
+    /// The number of records in the client's Produce requests, including retries.
     pub sent: u64,
-    /// As in [`ExternalMetrics`].
+    /// The number of records whose acknowledgement has reached the client, as in [`ExternalMetrics`].
     pub acknowledged: u64,
-    /// As in [`ExternalMetrics`].
+    /// The numbers of the client's records that are lost or stored twice, as in [`ExternalMetrics`].
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub outcomes: OutcomeCounts,
-    /// Records that brokers have sent to it. A record that it has fetched twice counts twice.
+    /// The number of records that brokers have sent to the client. A record that it has fetched twice counts twice.
     pub fetched: u64,
-    /// The longest time in which it could not write to a partition, until it could again, in ms.
+    /// The longest time for which the client could not write to a partition, in ms. Only stalls that have ended count.
     pub longest_stall_ms: u64,
-    /// The age of its oldest write after which that partition has acknowledged nothing, in ms. It still waits, or it
-    /// has given up.
+    /// The age in ms of the client's oldest write since which its partition has acknowledged nothing. The client still
+    /// waits, or has given up. `None` if there is no such write.
     pub unanswered_for_ms: Option<u64>,
 }
 
 /// One record of an [`ExternalReport`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct ExternalRecordReport {
-    /// The name of its topic.
     pub topic: String,
-    /// The number of its partition.
     pub partition: u16,
-    /// The record's offset. For a lost record, that in its acknowledgement.
+    /// The record's offset. For a lost record, the offset in its acknowledgement.
     pub offset: Offset,
-    /// The text of its key. `None` without a key, and if the log no longer has the record.
+    /// The text of the record's key. `None` without a key, and if the log no longer has the record.
     pub key: Option<String>,
-    /// The `client.id` of its producer.
+    /// The `client.id` of the record's producer.
     pub client_id: String,
-    /// Where its bytes are.
+    /// The location of the record's bytes; `None` if they are no longer available.
     #[serde(skip)]
     pub place: Option<RealRecordPlace>,
-    /// The record's key, or what stands for it in a picture.
+    /// The record's key, or the placeholder that a picture shows instead.
     #[serde(skip)]
     pub subject: Option<KeyId>,
     /// For a lost record, the event after which it was missing.
@@ -154,7 +154,7 @@ pub struct ExternalRecordReport {
 }
 
 impl World {
-    /// The metrics of one partition. This is cheap enough for each frame.
+    /// The counts of real clients' records in one partition. Cheap enough to call in each frame.
     #[must_use]
     pub(crate) fn external_metrics(&self, partition: PartitionId) -> ExternalMetrics {
         let ledger = self.externals.ledgers.get(&partition);
@@ -168,7 +168,7 @@ impl World {
         ledger.is_some_and(|ledger| ledger.is_acknowledged(entry.base_offset, &entry.batch))
     }
 
-    /// The verdict at this moment.
+    /// Builds the report on the records of all real clients, as of now.
     #[must_use]
     pub fn external_report(&self) -> ExternalReport {
         let mut report = ExternalReport {
@@ -196,7 +196,8 @@ impl World {
 
     fn client_reports(&self) -> Vec<ExternalClientReport> {
         let millis = |us: Micros| us / 1_000;
-        // After the end of a run, the cluster gets more time. No client waits then.
+        // After the end of a run, the cluster gets more time to settle. No client is connected then, so that time is
+        // not a wait.
         let heard_until_us = if self.externals.sockets.is_empty() {
             self.script_end_us()
         } else {

@@ -1,12 +1,13 @@
-//! How long a real client could not write, as far as brokers can tell.
+//! Measures how long a real client could not write, as far as brokers can tell.
 
 use crate::base::{Micros, PartitionId, ShortMap};
 
-/// A client whose last write to a partition is younger than this counts as one that is still writing.
+/// A client counts as still writing to a partition if its last acknowledgement there is more recent than this.
 const BUSY_US: Micros = 2_000_000;
 
-/// The waits of one client. A wait begins with a write, or when a broker closes a connection that was busy with
-/// writes: then the client's attempts reach no broker. It ends with the next acknowledgement for that partition.
+/// The write stalls of one real client, by partition. A wait begins with a write, or when a broker closes a connection
+/// that was busy with writes, because the client's attempts then reach no broker. It ends with the next acknowledgement
+/// for that partition.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Stalls {
     waits: ShortMap<PartitionId, Wait>,
@@ -16,7 +17,7 @@ pub(super) struct Stalls {
 #[derive(Debug, Clone, Copy)]
 struct Wait {
     since_us: Micros,
-    /// Whether a write of the client has come. If not, it may have had nothing more to write.
+    /// Whether the client has sent a write during the wait. If not, it may have had nothing more to write.
     is_certain: bool,
 }
 
@@ -25,7 +26,8 @@ impl Stalls {
         self.wait(partition, now).is_certain = true;
     }
 
-    /// A broker has closed the connection on which the partition was last acknowledged at `acknowledged_us`.
+    /// Starts a wait because a broker has closed the connection, if the partition's last acknowledgement on it, at
+    /// `acknowledged_us`, is recent.
     pub(super) fn cut_off(&mut self, partition: PartitionId, acknowledged_us: Micros, now: Micros) {
         if now < acknowledged_us + BUSY_US {
             self.wait(partition, now);
@@ -38,7 +40,8 @@ impl Stalls {
     }
 
     pub(super) fn acknowledged(&mut self, partition: PartitionId, sent_us: Micros, now: Micros) {
-        // A write that has waited behind an acknowledged one has no entry any more.
+        // With several writes in flight, the first acknowledgement has already removed the wait, so the send time
+        // counts.
         let since_us = self
             .waits
             .remove(&partition)
@@ -46,7 +49,7 @@ impl Stalls {
         self.longest_us = self.longest_us.max(now - since_us);
     }
 
-    /// A write was refused for good, so the client does not wait for it.
+    /// Ends the wait for a partition without counting it, because a write failed with a non-retriable error.
     pub(super) fn given_up(&mut self, partition: PartitionId) {
         self.waits.remove(&partition);
     }
@@ -56,7 +59,8 @@ impl Stalls {
         self.longest_us
     }
 
-    /// The time of the oldest write after which its partition has acknowledged nothing.
+    /// The start of the oldest wait in which the client has written and the partition has acknowledged nothing. `None`
+    /// if there is none.
     pub(super) fn waiting_since(&self) -> Option<Micros> {
         let certain = self.waits.values().filter(|wait| wait.is_certain);
         certain.map(|wait| wait.since_us).min()

@@ -1,5 +1,5 @@
-//! Deleted topics and groups without members give their places in the setup to new ones. A test suite can make hundreds.
-//! The topics of frameworks give theirs to those of applications.
+//! Reuses the setup's slots of deleted topics and of empty groups for new ones, because a test suite can create
+//! hundreds. The internal topics of frameworks give up their slots to topics of applications.
 //!
 //! **Invariant:** each topic keeps a group, and nothing that the scenario or a simulated client uses is moved.
 
@@ -8,17 +8,19 @@ use crate::sim::World;
 use crate::sim::ledger::Audit;
 use std::sync::Arc;
 
-/// The places in the setup that real clients have filled.
+/// The slots in the setup that the topics and groups of real clients occupy.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Adopted {
-    /// The index of each topic, and that of the group that came with it as a stand-in. That group stays with it.
+    /// The index of each topic, with that of the placeholder group that was added for it. That group stays with the
+    /// topic.
     pub(super) topics: Vec<(usize, usize)>,
-    /// The indexes of the other groups, the oldest first.
+    /// The indexes of the groups that were not added with a topic, the oldest first.
     pub(super) groups: Vec<usize>,
 }
 
 impl World {
-    /// Gives the place of a deleted topic to a new one, and returns its index.
+    /// Gives the setup's slot of a deleted topic to a new topic, and returns its index. `None` if no such slot can be
+    /// reused.
     pub(super) fn take_over_deleted_topic(&mut self, name: &str) -> Option<usize> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
         let is_deleted = |topic: usize| self.image().topic(&self.setup.topics[topic].name).is_none();
@@ -26,7 +28,8 @@ impl World {
         Some(self.take_over(place, name))
     }
 
-    /// Gives the place of a framework's topic to one of an application, and returns its index.
+    /// Gives the setup's slot of a framework's internal topic to an application's topic, and returns its index. `None`
+    /// if no such slot can be reused.
     pub(super) fn take_over_framework_topic(&mut self, name: &str) -> Option<usize> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
         let yields = |topic| self.framework_of(name).is_none() && self.on_topic(topic).framework().is_some();
@@ -67,8 +70,8 @@ impl World {
             .is_some_and(|(_, own)| own.members().next().is_some())
     }
 
-    /// The index for another group: that of a stand-in that is left over, or else the next one. If the setup is full
-    /// and `may_replace`, it is that of the oldest group without members.
+    /// Returns the index in the setup for a new group: that of a leftover placeholder group, or else the next free one.
+    /// If the setup is full and `may_replace`, returns that of the oldest group without members.
     pub(super) fn place_for_group(&self, may_replace: bool) -> Option<usize> {
         let groups = &self.setup.groups;
         let movable = || (self.externals.adopted.groups.iter().copied()).filter(|group| self.is_only_real(*group));

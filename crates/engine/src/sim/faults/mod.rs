@@ -303,7 +303,7 @@ impl World {
         }
     }
 
-    /// Sends a command to a node. Dropped if the node is not running.
+    /// Sends a command to a node. The command waits if the node is paused, and is dropped if the node is dead.
     pub(super) fn order(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
         let input = Input::Command(command);
         match self.processes.reach(node, self.processes.incarnation(node), false) {
@@ -326,7 +326,7 @@ impl World {
         });
     }
 
-    /// Hands an input to a node, and first updates the world's records of connections and heartbeats.
+    /// Delivers an input to a node, after updating what the world tracks of connections and heartbeats.
     pub(super) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
         if let NodeId::External(_) = to {
             if let Input::Message { message, .. } = input {

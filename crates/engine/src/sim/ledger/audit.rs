@@ -8,7 +8,7 @@ use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 use crate::wire::PartitionState;
 
-/// Records found in the logs, by partition of the topic.
+/// The records found in the authoritative logs of one topic, by partition.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Audit {
     partitions: Vec<PartitionAudit>,
@@ -20,22 +20,22 @@ pub(crate) struct Audit {
 struct PartitionAudit {
     authoritative_replica: Option<AuthoritativeReplica>,
     read_to: Offset,
-    /// [`Log::rewrites`] at that time.
+    /// The value of [`Log::rewrites`] when the log was last read.
     rewrites: u32,
-    /// By producer.
+    /// The records found of each producer, indexed by its number minus 1.
     lanes: Vec<Found>,
-    /// The records of applications and systems.
+    /// The records that applications and systems have written.
     relayed: RecordSet,
 }
 
-/// The records of one producer, by ordinal.
+/// The ordinals of one producer's records that are in a partition's log, and of those that are there more than once.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Found {
     pub(crate) stored: Intervals,
     pub(crate) twice: Intervals,
 }
 
-/// The replica whose log is authoritative.
+/// The replica whose log counts as the truth of a partition: the leader's, or else the most advanced one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct AuthoritativeReplica {
     pub(crate) broker: BrokerId,
@@ -67,18 +67,18 @@ impl Audit {
         }
     }
 
-    /// By partition: the records that applications and systems have stored more than once.
+    /// Counts, for each partition, the records that applications and systems have stored more than once.
     pub(crate) fn repeats(&self) -> impl Iterator<Item = u64> {
         self.repeats.by_partition()
     }
 
-    /// By partition: the records that were acknowledged to applications and systems, and that no partition has any
-    /// more. A record that was written again is not lost.
+    /// Counts, for each partition, the records that were acknowledged to applications and systems, and that no
+    /// partition has any more. A record that was written again is not lost.
     pub(crate) fn lost_relayed(&self, topic: Focus) -> Vec<u64> {
         let identities = &topic.writes().identities;
         let mut counted: Vec<RecordSet> = Vec::new();
         for (index, acknowledged) in identities.acknowledged.iter().enumerate() {
-            // Its own log comes first, because that usually leaves nothing.
+            // Subtract the partition's own log first, because that usually leaves nothing.
             let own = self.partitions.get(index).map(|shelf| &shelf.relayed);
             let missing = acknowledged.without(own.unwrap_or(&identities.expired));
             let stored = self.partitions.iter().map(|shelf| &shelf.relayed);
@@ -117,7 +117,7 @@ impl PartitionAudit {
             == (Some(authoritative_replica), log.end(), log.rewrites())
     }
 
-    /// Returns whether it has begun again.
+    /// Reads the new records of the log. Returns whether it had to start over from the beginning.
     fn read(&mut self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
         if self.has_read(authoritative_replica, log) {
             return false;

@@ -1,11 +1,13 @@
-//! What became of the records: the acknowledgements that `trace::ledger` has noted, compared with the leaders' logs.
+//! The outcomes of the records: the acknowledgements that `trace::ledger` has recorded, compared with the leaders'
+//! logs.
 //!
-//! Three kinds of writer know a record in three ways:
+//! Each of the three kinds of writer identifies its records differently. The last two columns name the modules that
+//! find the lost records and the duplicates:
 //!
-//! | records of | are known by | lost | stored twice |
+//! | records of | are identified by | lost | stored twice |
 //! | --- | --- | --- | --- |
 //! | simulated producers | their ordinal | `audit` | `audit` |
-//! | applications and systems | subject and number | `audit` | `application_repeats` |
+//! | applications and systems | subject and sequence number | `audit` | `application_repeats` |
 //! | real clients | offset and digest | `real_clients` | `real_retries`, `real_repeats` |
 //!
 //! This file adds them up.
@@ -35,13 +37,13 @@ use std::ops::Range;
 type RecordId = (u16, NodeId, u32);
 
 impl Focus<'_> {
-    /// Number of records in each column of the ledger.
+    /// Counts the topic's records in each column of the ledger: sent, acknowledged, lost, stored twice and so on.
     #[must_use]
     pub fn ledger(&self) -> LedgerMetrics {
         self.ledger_by_partition().into_iter().sum()
     }
 
-    /// Number of records in each column of the ledger, by partition from 0.
+    /// Counts the records in each column of the ledger (sent, acknowledged, lost and so on), indexed by partition.
     #[must_use]
     pub fn ledger_by_partition(&self) -> Vec<LedgerMetrics> {
         let audit = self.audited();
@@ -83,7 +85,8 @@ impl Focus<'_> {
         partitions
     }
 
-    /// A record that a real client sends again counts as sent again: a broker cannot tell.
+    /// Adds the counts of real clients to each partition. A real client's retry counts as another sent record, because
+    /// a broker cannot tell the difference.
     fn add_real_metrics(&self, partitions: &mut Vec<LedgerMetrics>) {
         for ((id, _), written) in self.topic_partitions().zip(&self.writes().partitions) {
             let (real, metrics) = (self.external_metrics(id), grown(partitions, id.index.into()));
@@ -93,8 +96,9 @@ impl Focus<'_> {
         }
     }
 
-    /// The first `most` records of a column, in the order in which they entered it; repeated and lost records in the
-    /// order of sending. Lists only the first [`Ledger::LINES`](crate::trace::Ledger::LINES) records of the run.
+    /// Lists up to `most` records of a ledger column, in the order in which they entered it. Duplicates and lost
+    /// records are in the order of sending. Only the first [`Ledger::LINES`](crate::trace::Ledger::LINES) records of
+    /// the run can be listed.
     #[must_use]
     pub fn ledger_lines(&self, column: LedgerColumn, most: usize) -> Vec<LedgerLine> {
         let audit = self.audited();
@@ -148,7 +152,7 @@ impl Focus<'_> {
     }
 
     /// Returns whether the producer treats the record as stored, as far as `acks` tells. `ordinal` is that of the
-    /// record: its batch's ordinal plus its place in the batch.
+    /// record: its batch's ordinal plus its index in the batch.
     #[must_use]
     pub(crate) fn is_acknowledged(&self, partition: PartitionId, producer: NodeId, ordinal: u32) -> bool {
         let lane = self.writes().ledger.lane(producer, partition.index);
@@ -157,7 +161,7 @@ impl Focus<'_> {
 
     fn audited(&self) -> Cow<'_, Audit> {
         if self.is_deleted() {
-            // What the audit has seen of a deleted topic depends on when it last looked.
+            // The audit of a deleted topic would depend on when it last ran, so it is ignored.
             return Cow::Owned(Audit::default());
         }
         if self.audits[self.topic].is_fresh(*self) {
@@ -168,9 +172,9 @@ impl Focus<'_> {
         Cow::Owned(audit)
     }
 
-    /// Ordinals that are acknowledged, but neither in the leader's log nor in flight: with acks=0 a producer does not
-    /// wait until its records have arrived. Records held by a cut count as lost until they arrive. A deleted
-    /// topic has none.
+    /// Returns the ordinals of a producer's lost records: acknowledged, but neither in the leader's log nor in flight
+    /// (with acks=0, a producer does not wait for their arrival). Records held by a network cut count as lost until
+    /// they arrive. A deleted topic has none.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
         let Some(lane) = self
             .writes()
@@ -236,8 +240,8 @@ impl Focus<'_> {
         of_it.find(|t| t.ordinals.contains(&ordinal)).map(|t| t.event)
     }
 
-    /// The election of the leader whose log has another record, or none, at the record's offset. For a record that was
-    /// never stored (acks=0), its acknowledgement.
+    /// Returns the event that explains a lost record: the election of the leader whose log has another record, or none,
+    /// at its offset. With acks=0, where the record was never stored, returns its acknowledgement.
     fn lost_by(&self, id: RecordId) -> Option<EventId> {
         let (index, producer, ordinal) = id;
         let ledger = &self.writes().ledger;

@@ -1,6 +1,6 @@
-//! What became of the records of real clients: their acknowledgements, compared with the log of each partition.
+//! The outcomes of the records of real clients: their acknowledgements, compared with the log of each partition.
 //!
-//! The ledger follows the events, and not the calls of a reader. So it is the same however a run is played.
+//! The ledger is updated by events, and not when it is queried. So it is the same however a run is played.
 
 use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The real records of one partition.
+/// The ledger of one partition: which records of real clients are acknowledged, stored, lost, duplicated and fetched.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct PartitionLedger {
-    /// By base offset and digest, because two leaders can acknowledge the same offset. A batch leaves when retention
-    /// or compaction has removed it.
+    /// The acknowledged batches, keyed by base offset and digest, because two leaders can acknowledge the same offset.
+    /// A batch is dropped when retention or compaction has removed it.
     acknowledged: BTreeMap<(Offset, u64), Acknowledged>,
-    /// The sums that need no set.
+    /// The metrics that are plain counters. The others are computed from the sets of offsets.
     metrics: ExternalMetrics,
     /// The offsets of the committed records, without those of aborted transactions.
     stored: Intervals,
@@ -25,20 +25,21 @@ pub(in crate::sim) struct PartitionLedger {
     stored_unacknowledged: Intervals,
     /// The offsets that were sent to a real consumer.
     fetched: Intervals,
-    /// The records that another attempt has stored before, each with its client.
+    /// The offsets of the duplicates that retries have caused, each with its client.
     again: BTreeMap<Offset, NodeId>,
-    /// The other records that are equal to an earlier one, with its timestamp and with a new one.
+    /// The offsets of the records that equal an earlier one but are not known retries. This set has those with the same
+    /// timestamp, and `new_timestamp` the others.
     same_timestamp: Intervals,
     new_timestamp: Intervals,
-    /// The end of what `stored` has, and the leader epoch of the last batch there.
+    /// The offset up to which the log has been read, and the leader epoch of the last batch read.
     read_to: (Offset, Option<LeaderEpoch>),
 }
 
-/// A batch that a client was told to be stored.
+/// A batch whose acknowledgement has reached its client.
 #[derive(Debug, Clone)]
 pub(in crate::sim) struct Acknowledged {
     pub(in crate::sim) batch: Rc<Batch>,
-    /// The event after which the authoritative log has lacked it; `None` while it is there.
+    /// The event since which the batch is missing from the authoritative log; `None` while it is there.
     pub(in crate::sim) lost_by: Option<EventId>,
 }
 
@@ -65,7 +66,8 @@ fn digest_of(batch: &Batch) -> Option<u64> {
     batch.payload().map(|payload| payload.digest)
 }
 
-/// No partition of a run gets four billion records: the limit of its payloads comes first.
+/// Converts offsets to `u32`. No partition of a run gets four billion records, because the limit on payloads is reached
+/// first.
 fn narrow(offsets: Range<Offset>) -> Range<u32> {
     let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
     narrow(offsets.start)..narrow(offsets.end)
@@ -92,7 +94,7 @@ impl PartitionLedger {
         if self.acknowledged.contains_key(&key) {
             return false;
         }
-        // A former leader can still acknowledge, until it learns of its successor.
+        // A stale leader can still acknowledge, until it learns of the new leader.
         let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
         let (batch, records) = (batch.clone(), u64::from(batch.len()));
         self.metrics.acknowledged += records;
@@ -114,11 +116,12 @@ impl PartitionLedger {
         self.metrics.outcomes.lost -= u64::from(batch.len());
     }
 
-    /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
+    /// Rechecks which acknowledged batches are missing from `log`, after an event that may have changed the
+    /// authoritative log.
     pub(in crate::sim) fn compare(&mut self, log: &Log, event: EventId) {
         self.acknowledged.retain(|key, own| {
             match presence(log, *key) {
-                // After compaction the log has a smaller copy, so the original can go.
+                // After compaction the log has a smaller version of the batch, so the original can be freed.
                 Presence::There(batch) => (own.batch, own.lost_by) = (batch.clone(), None),
                 Presence::Removed => return own.lost_by.is_some(),
                 Presence::Missing => _ = own.lost_by.get_or_insert(event),
@@ -197,7 +200,7 @@ impl PartitionLedger {
         }
     }
 
-    /// Lets go of all records but the lost ones, because their topic is deleted.
+    /// Frees all acknowledged batches but the lost ones, because their topic is deleted.
     pub(in crate::sim) fn keep_only_lost(&mut self) {
         self.acknowledged.retain(|_, own| own.lost_by.is_some());
     }

@@ -1,7 +1,7 @@
-//! Recognizes a record of a real client that is equal to an earlier one of its topic.
+//! Detects possible duplicates: records of a real client that equal an earlier record of their topic.
 //!
-//! That is only a suspicion: a process may have sent it again after a restart, or may have meant both. Equal records
-//! of one batch or of one transaction are meant.
+//! A match is only a suspicion: a process may have sent the record again after a restart, or may have meant to send
+//! both. Equal records within one batch or one transaction count as intended.
 
 use super::real_retries::Retries;
 use super::real_write::{RealWrite, WriteId, write_id};
@@ -14,36 +14,39 @@ use std::hash::{BuildHasherDefault, Hasher};
 use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
-/// A record is compared with at least this many before it.
+/// The minimum number of earlier records that a new record is compared with.
 const KEPT: usize = 50_000;
-/// A write may never be committed. So it is forgotten after this many later records, or up to twice as many.
+/// The number of later records after which an uncommitted write may be forgotten, because it may never commit. It is
+/// kept for at most twice as many.
 const AWAITED: usize = 1_000_000;
 
-/// The first of some equal records.
+/// The first occurrence among records with equal content.
 #[derive(Debug, Clone, Copy)]
 struct First {
     partition: PartitionId,
-    /// The base offset of its batch. No partition gets four billion records.
+    /// The base offset of the record's batch. It fits `u32`, because no partition gets four billion records.
     offset: u32,
-    /// Stands for its transaction, or else for its batch.
+    /// A hash that identifies the record's transaction, or else its batch.
     write: u64,
     timestamp: Timestamp,
-    /// The largest timestamp of all of them.
+    /// The largest timestamp among the equal records.
     latest: Timestamp,
 }
 
-/// The records that a new one is compared with.
+/// The recent records of real clients, with which a new record is compared to detect duplicates.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct RecentRecords {
     pub(in crate::sim) retries: Retries,
-    /// The fingerprints of the writes that are not committed yet, the newer half first.
+    /// The record fingerprints of the writes that are not committed yet, in two generations, the newer first.
     uncommitted: [BTreeMap<WriteId, Rc<[u64]>>; 2],
-    /// Number of the records that have come into the newer half.
+    /// The number of records added to the newer generation of `uncommitted`.
     sent: usize,
-    /// The last committed records, the newer half first. The key is a hash of fingerprint and topic. A record with
-    /// another timestamp than the first has a second entry, whose key is a hash of that timestamp, too.
+    /// The recently committed records, in two generations, the newer first. The key is a hash of fingerprint and topic.
+    /// A record whose timestamp differs from that of the first occurrence has a second entry, whose key also hashes
+    /// that timestamp.
     ///
-    /// Each record comes through here, and a B-tree took half of a server's time. Nothing depends on the order.
+    /// These are hash maps because every record passes through them, and a B-tree took half of a server's time. Nothing
+    /// depends on the order.
     committed: [HashMap<u64, First, BuildHasherDefault<KeyAsHash>>; 2],
 }
 
@@ -62,7 +65,7 @@ impl RecentRecords {
         }
     }
 
-    /// Notes a committed batch. Calls `found` for each record in it that repeats another.
+    /// Records a committed batch. Calls `found` for each record in it that duplicates an earlier one.
     pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry, mut found: impl FnMut(Offset, Repeat)) {
         let retried = self.retries.commit(partition, entry);
         retried.iter().for_each(|offset| found(*offset, Repeat::Retry));
@@ -101,7 +104,7 @@ impl RecentRecords {
         (first.write != own.write).then_some(Repeat::NewTimestamp)
     }
 
-    /// Returns the first record with that key, which may be this one.
+    /// Registers a record under the hash `key`, and returns the first occurrence with that hash, which may be `own`.
     fn add(&mut self, key: u64, own: First) -> First {
         if self.committed[0].len() >= KEPT {
             self.committed.swap(0, 1);
@@ -130,7 +133,7 @@ impl RecentRecords {
     }
 }
 
-/// The key and the timestamp of each record of a real batch.
+/// Returns a hash of topic and fingerprint, and the timestamp, for each record of a real client's batch.
 fn contents(topic: TopicId, batch: &Batch, fingerprints: &[u64]) -> impl Iterator<Item = (u64, Timestamp)> {
     let of_topic = hash(topic.0.into(), 0);
     batch.create_times().enumerate().map_while(move |(index, timestamp)| {
@@ -143,7 +146,7 @@ fn hash(one: u64, other: u64) -> u64 {
     xxh3_64_with_seed([one, other].map(u64::to_le_bytes).as_flattened(), 0)
 }
 
-/// For keys that are hashes already.
+/// A pass-through hasher for keys that are hashes already.
 #[derive(Default)]
 struct KeyAsHash(u64);
 

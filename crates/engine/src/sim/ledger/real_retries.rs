@@ -1,7 +1,7 @@
-//! Follows a record of a real client through its attempts, to know whether two of them are stored.
+//! Tracks the send attempts of each record of a real client, to detect when two of them are stored.
 //!
-//! A record is in doubt once its client has got an error for it, or no answer. The next record of that client with the
-//! same fingerprint is its retry. Timestamps do not count, because kafkajs gives each attempt a new one.
+//! A record is in doubt once its client has got an error for it, or no response. The next record of that client with
+//! the same fingerprint is its retry. Timestamps are ignored, because kafkajs gives each attempt a new one.
 
 use super::real_write::{Content, RealWrite, WriteId, write_id};
 use crate::base::{Offset, PartitionId, ProducerEpoch, ProducerId};
@@ -9,19 +9,19 @@ use crate::log::LogEntry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-/// A record in doubt has a number, and its retries get the same.
+/// The id shared by a record whose outcome is in doubt and all its retries.
 type RecordNumber = u64;
 
-/// The writes that real clients may send again, and those that they have.
+/// Tracks the writes that real clients may retry, and the retries that they have sent.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct Retries {
     /// The writes without an acknowledgement.
     open: Bounded<WriteId, OpenWrite>,
     /// The records that wait for their retry, each with its producer if that is idempotent.
     in_doubt: Bounded<(Content, RecordNumber), Option<(ProducerId, ProducerEpoch)>>,
-    /// The number of each attempt, by its write and its place there.
+    /// The record number of each send attempt, by its write and the record's index in that write.
     attempts: Bounded<(WriteId, u32), RecordNumber>,
-    /// The batch with the first committed attempt of each record.
+    /// The partition and base offset of the batch with the first committed attempt of each record.
     stored: Bounded<RecordNumber, (PartitionId, Offset)>,
     last_number: RecordNumber,
 }
@@ -33,7 +33,8 @@ struct OpenWrite {
 }
 
 impl Retries {
-    /// Notes a batch that a client has sent and wants an answer for.
+    /// Records a batch that a client has sent and expects a response for, and matches its records to those that await a
+    /// retry.
     pub(super) fn sent(&mut self, real: &RealWrite) {
         let id = real.id();
         if let Some(write) = self.open.get_mut(&id) {
@@ -50,8 +51,8 @@ impl Retries {
         }
         let producer = real.producer();
         for (place, content) in real.contents() {
-            // An idempotent producer keeps the numbers of a retry, so other numbers in its epoch are other records. The
-            // bound is for one that writes the same value all the time.
+            // An idempotent producer retries with the same sequence numbers, so other numbers in its epoch mean other
+            // records. The limit of 100 is for a producer that writes the same value all the time.
             let mut alike = self.in_doubt.range((content, 0)..=(content, u64::MAX)).take(100);
             let first = alike.find(|(_, other)| producer.is_none() || **other != producer);
             let first = first.map(|(key, _)| *key);
@@ -63,7 +64,7 @@ impl Retries {
         }
     }
 
-    /// Notes that the client of a batch has got an error for it, or no answer.
+    /// Marks the records of a batch as in doubt, because its client has got an error for it, or no response.
     pub(in crate::sim) fn doubt(&mut self, real: &RealWrite) {
         let id = real.id();
         let Some(write) = self.open.get_mut(&id).filter(|write| !write.is_in_doubt) else {
@@ -84,8 +85,8 @@ impl Retries {
         }
     }
 
-    /// Notes an acknowledgement. It ends only the doubt of an idempotent producer. Another one may have given up on a
-    /// late answer, and may still send the records again.
+    /// Records an acknowledgement. The batch's records are then no longer in doubt, but only for an idempotent
+    /// producer. Any other may have timed out before a late response, and may still send them again.
     pub(in crate::sim) fn acknowledged(&mut self, real: &RealWrite) {
         let id = real.id();
         if self.open.remove(&id).is_some_and(|write| write.is_in_doubt) && real.producer().is_some() {
@@ -93,7 +94,8 @@ impl Retries {
         }
     }
 
-    /// An idempotent producer has kept to its write. So an equal record that has come in between was no retry of it.
+    /// Clears the doubt about a write that an idempotent producer has resent unchanged or had acknowledged. An equal
+    /// record that came in between was then not a retry of it.
     fn end_doubt(&mut self, real: &RealWrite) {
         let id = real.id();
         for (place, content) in real.contents() {
@@ -147,7 +149,7 @@ impl<K: Ord + Copy, V> Bounded<K, V> {
     /// At least this many entries are kept.
     const KEPT: usize = 100_000;
 
-    /// The map must not have the key.
+    /// Inserts an entry whose key must not be in the map yet.
     fn insert(&mut self, key: K, value: V) {
         if self.0[1].len() >= Self::KEPT {
             self.0[0] = std::mem::take(&mut self.0[1]);
@@ -167,7 +169,7 @@ impl<K: Ord + Copy, V> Bounded<K, V> {
         self.0.iter_mut().find_map(|map| map.remove(key))
     }
 
-    /// The older entries come first.
+    /// Returns the entries in a range of keys, those of the older half first.
     fn range(&self, keys: RangeInclusive<K>) -> impl Iterator<Item = (&K, &V)> {
         self.0.iter().flat_map(move |map| map.range(keys.clone()))
     }

@@ -6,10 +6,9 @@ use crate::sim::network::link::{Direction, Link, Parcel};
 
 /// A one-way cut of the network: messages from `from` to `to` do not arrive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct CutView {
-    /// The senders.
     pub from: NodeSet,
-    /// The receivers.
     pub to: NodeSet,
 }
 
@@ -27,7 +26,7 @@ pub(super) struct Faults {
 struct Cut {
     /// The nodes as the command named them.
     shown: CutView,
-    /// All nodes on the same machines as the named ones.
+    /// The senders, including all nodes on the same machines as those that the command named.
     from: NodeSet,
     to: NodeSet,
 }
@@ -43,7 +42,8 @@ pub(in crate::sim) struct Impairment {
     pub(in crate::sim) loss_permille: u16,
 }
 
-/// Returns whether a link is between the two sets. `all` on one side means all nodes outside of the other side.
+/// Returns whether a link leads from the first set to the second. `all` on one side means all nodes outside of the
+/// other side.
 fn befalls((from, to): (NodeSet, NodeSet), sender: NodeId, receiver: NodeId) -> bool {
     let among_themselves = (to == NodeSet::ALL && from.contains(receiver) && from != NodeSet::ALL)
         || (from == NodeSet::ALL && to.contains(sender) && to != NodeSet::ALL);
@@ -144,7 +144,7 @@ impl Network {
         self.parameters.faults.cuts.is_empty() && self.parameters.faults.impairments.is_empty()
     }
 
-    /// Cuts all links of a machine. What it still had to send is lost, except that its connections are gone.
+    /// Cuts all links of a machine that has lost power. Its held outgoing messages are lost, except for disconnects.
     pub(in crate::sim) fn power_off(&mut self, machine: NodeSet) {
         if !self.parameters.faults.powerless.contains(&machine) {
             self.parameters.faults.powerless.push(machine);

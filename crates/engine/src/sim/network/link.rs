@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 /// Initial retransmission timeout of TCP, which doubles with each further loss (RFC 6298; Linux starts at 200 ms within
 /// a data centre).
 const RETRANSMISSION_US: Micros = 200_000;
-/// Highest number of losses of one message.
+/// The maximum number of times that one message can be lost and retransmitted.
 const MAX_LOSSES: u32 = 5;
 
 /// One direction between two nodes, with its own random stream. Messages stay in order, as with TCP.
@@ -19,16 +19,16 @@ pub(crate) struct Link {
     config: LinkConfig,
     random: Random,
     last_arrival: Micros,
-    /// When the sender has transmitted all earlier messages.
+    /// The time at which the sender will have transmitted all earlier messages.
     free_at: Micros,
     /// Connections that the sender has opened, and that neither side has closed.
     pub(crate) open: Channels,
     /// Connections that the other side has closed, but the sender still considers open.
     pub(crate) stale: Channels,
-    /// By channel: number of connections that the other side has closed, before the sender has noticed. Responses to
-    /// them are dropped.
+    /// For each channel, the number of connections that the other side has closed without the sender having noticed
+    /// yet. Responses on them are dropped.
     closed: [u16; 4],
-    /// Size of all messages that have travelled over it.
+    /// The total size of all messages that the link has carried.
     pub(crate) carried_bytes: u64,
     /// Current faults of the link; `None` for a healthy link.
     pub(crate) faults: Option<Box<LinkFaults>>,
@@ -37,14 +37,14 @@ pub(crate) struct Link {
 /// The faults of a link.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LinkFaults {
-    /// No message gets through.
+    /// Whether the link is cut, so that no message gets through.
     pub(crate) is_cut: bool,
     /// Delay added to each message.
     pub(crate) delay_us: Micros,
     /// Messages lost, out of 1000.
     pub(crate) loss_permille: u16,
-    /// Messages sent into the cut, in order. Bounded: a sender gives up after its timeout, and then removes the
-    /// requests of a connection that the other side has never seen.
+    /// The messages sent while the link is cut, in order. The queue is bounded, because a sender gives up after its
+    /// timeout, and then removes the requests of a connection that the other side has never seen.
     held: VecDeque<Parcel>,
 }
 
@@ -56,11 +56,12 @@ pub(crate) struct Parcel {
     pub(crate) message: Message,
     pub(crate) cause: EventId,
     pub(crate) sent: Micros,
-    /// The receiver's life at the time of sending.
+    /// The receiver's incarnation at the time of sending.
     pub(crate) incarnation: Incarnation,
 }
 
-/// Sender and receiver. Compared by one number, because the network looks up a link for each message.
+/// The sender and the receiver of a link. They are compared as one number, because the network looks up a link for each
+/// message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Direction {
     place: u32,
@@ -94,7 +95,7 @@ pub(crate) struct Channels(u8);
 impl Channels {
     const ALL: [Channel; 4] = [Channel::Data, Channel::Coordinator, Channel::Markers, Channel::Reader];
 
-    /// `None` for the connection of a real client. The world itself keeps track of those.
+    /// The index of a channel's bit; `None` for the connection of a real client, which the world tracks itself.
     fn place(channel: Channel) -> Option<usize> {
         match channel {
             Channel::Data => Some(0),
@@ -225,8 +226,9 @@ impl LinkFaults {
         self.held.push_back(parcel);
     }
 
-    /// Closes a connection on the sender's side. If the sender opened it during the cut, the other side has never seen
-    /// it: then removes its requests and returns `false`, because there is nothing to close.
+    /// Closes a connection on the sender's side during a cut, and returns whether the other side needs a disconnect. If
+    /// the sender opened the connection during the cut, the other side has never seen it: its requests are removed, and
+    /// the result is `false`.
     pub(crate) fn give_up(&mut self, channel: Channel) -> bool {
         let closes = |parcel: &Parcel| matches!(parcel.message, Message::Disconnect(closed) if closed == channel);
         let Some(earlier) = self.held.iter().rposition(closes) else {

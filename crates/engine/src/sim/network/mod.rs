@@ -18,7 +18,7 @@ use tiny_sort::stable::sort;
 #[derive(Debug, Clone)]
 pub(crate) struct Network {
     parameters: LinkParameters,
-    /// Boxed, so that a search reads little memory.
+    /// The link of each direction. The links are boxed, so that a lookup reads little memory.
     links: ShortMap<Direction, Box<Link>>,
 }
 
@@ -37,13 +37,13 @@ struct LinkParameters {
 pub(super) enum Way {
     /// The message arrives at this time.
     Arrives(Micros),
-    /// The link is cut: it must be [held](Network::hold).
+    /// The link is cut, so the message must be [held](Network::hold).
     Cut,
     /// The message is dropped: the other side has closed the connection.
     Nowhere,
 }
 
-/// The link between two nodes of one process.
+/// The latency and bandwidth of a link between two nodes of one process.
 const WITHIN_A_PROCESS: LinkConfig = LinkConfig {
     latency_us: 10,
     jitter_us: 0,
@@ -115,8 +115,8 @@ impl Network {
         }
     }
 
-    /// Closes all connections of a node. Returns the peers that get a disconnect, and the channels. Messages that the
-    /// peers send before the disconnect arrives are dropped.
+    /// Closes all connections of a node. Returns each peer that must get a disconnect, with the channel. Messages that
+    /// the peers send before the disconnect arrives are dropped.
     pub(super) fn close(&mut self, node: NodeId) -> Vec<(NodeId, Channel)> {
         let mut told = Vec::new();
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
@@ -164,7 +164,7 @@ impl Network {
         }
     }
 
-    /// Each sender and receiver, with the size of all messages that have travelled between them.
+    /// Returns the sender and the receiver of each link, with the total bytes of the messages that it has carried.
     pub(crate) fn carried_bytes(&self) -> impl Iterator<Item = (NodeId, NodeId, u64)> {
         let links = self.links.iter();
         links.map(|(direction, link)| (direction.from, direction.to, link.carried_bytes))

@@ -21,7 +21,7 @@ impl Command {
         if *acl.host != *"*" {
             value.set("host", &acl.host);
         }
-        // The colon tells a principal from a user's name.
+        // A colon distinguishes a principal from a plain user name.
         let user = Some(acl.user()).filter(|user| !user.is_empty() && !user.contains(':'));
         let resource = Resource(user.unwrap_or(&acl.principal).to_owned());
         let call = if is_added {

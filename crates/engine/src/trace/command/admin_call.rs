@@ -1,4 +1,4 @@
-//! The calls that Kafka's tools make, as actions: `create-topic:orders:partitions=6,replication.factor=3`.
+//! The calls that Kafka's command-line tools make, as actions: `create-topic:orders:partitions=6,replication.factor=3`.
 
 use super::Argument;
 
@@ -29,11 +29,12 @@ pub enum AdminCall {
     UpdateFeatures,
 }
 
-/// What a call is about: the name of a topic, a group or another resource. It can be any text.
+/// The name of the topic, group or other resource that an admin call applies to. Any text is allowed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Resource(pub String);
 
-/// Names with or without a value, in their order: `retention.ms=5,segment.ms`. Both can be any text.
+/// The arguments of an admin call: an ordered list of names with optional values, such as `retention.ms=5,segment.ms`.
+/// Names and values can be any text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Fields(pub Vec<(String, Option<String>)>);
 
@@ -43,7 +44,7 @@ impl Fields {
         self.0.push((name.as_ref().to_owned(), Some(value.to_string())));
     }
 
-    /// The fields as configs of a resource, such as `topics/orders`.
+    /// Converts the fields to config entries of `resource`, such as `topics/orders`.
     pub fn config_entries(&self, resource: &str) -> Vec<crate::wire::ConfigEntry> {
         let entry = |(name, value): (&str, Option<&str>)| crate::wire::ConfigEntry {
             resource: resource.into(),
@@ -68,13 +69,13 @@ impl Fields {
         self.iter().rfind(|(known, _)| *known == name.as_ref())?.1
     }
 
-    /// The last value with that name, as a whole number; `None` if it is missing or no number.
+    /// Parses the last value of the field `name` as an integer. Returns `None` if it is missing or not a number.
     pub fn number(&self, name: impl AsRef<str>) -> Option<u64> {
         self.get(name)?.parse().ok()
     }
 }
 
-/// Writes the characters that separate values, and spaces, as in an address: `%2C`.
+/// Percent-encodes separators and spaces, as in a URL: `%2C`.
 fn escaped(text: &str) -> String {
     let mut written = String::new();
     for character in text.chars() {

@@ -1,19 +1,22 @@
 //! Commands: actions of the user or the scenario on a running simulation.
 //!
-//! `table.rs` declares each command once. From an entry follow
+//! `table.rs` declares each command once. An entry defines:
 //!
-//! - [`Command`], and [`CommandFact`], the copy that a trace keeps: the type behind `=>` replaces texts and lists;
+//! - the variants of [`Command`] and of [`CommandFact`], the compact form that a trace stores, in which the type after
+//!   `=>` replaces a string or a list;
 //! - the number of the command in digests, which never changes;
 //! - its scope: `for Topic` or `for Group`, or else the whole run;
-//! - the ways to write it. Each begins with a pattern of the command, and the values in it:
-//!   - `file`: as scenario files, links and the command line write it, with an example and a description for the
-//!     reference;
-//!   - `limit`: a value, its range, and the message of a command beyond it: `{}` is the range, and then the value;
-//!   - `button`: its label and its hint in a menu;
-//!   - `trace`, `page`, and `mark` or `fault`: its line in a trace, its sentence on the page, and its label on the
-//!     timeline.
+//! - its text forms. Each begins with a pattern that matches the command, and the values that the pattern binds. Then
+//!   come:
+//! - `file`: its syntax in scenario files, links and the command line, with an example and a description for the
+//!   reference;
+//! - `limit`: a value, its valid range, and the error message, in which the first `{}` is the range and the second the
+//!   value;
+//! - `button`: its label and its hint in a menu;
+//! - `trace`, `page`, and `mark` or `fault`: its line in a trace, its sentence in the UI, and its label on the
+//!   timeline.
 //!
-//! Live settings are commands, too. How files write them is up to the setting.
+//! Changes of live settings are commands, too. Each setting defines its own syntax in files.
 
 mod acl;
 mod admin_call;
@@ -29,12 +32,12 @@ use partitura_format::table;
 use std::ops::RangeInclusive;
 
 table! {
-    /// One of two regions. The page shows the cluster of east.
+    /// One of the two simulated regions. The UI shows the cluster of `East`.
     #[derive(Hash)]
     pub enum Region {
         /// The first region.
         East = "east",
-        /// The second one.
+        /// The second region.
         West = "west",
     }
 }
@@ -46,28 +49,28 @@ impl Region {
     }
 }
 
-/// One way to write a command.
+/// One syntax of a command in scenario files, links and the command line.
 pub struct ActionForm {
-    /// `slow-disk:{broker}:{bytes_per_s}`.
+    /// The syntax, with the names of the values in braces: `slow-disk:{broker}:{bytes_per_s}`.
     pub(crate) pattern: &'static str,
-    /// An example; empty where another form of the same name has one.
+    /// An example of the syntax; empty if another form of the same action has the example.
     pub example: &'static str,
-    /// A description for the reference.
+    /// A description of the action for the reference documentation.
     pub about: &'static str,
     pub(crate) limits: &'static [Limit],
-    /// Label and hint.
+    /// The label and the hint of the action's button in a menu.
     button: (&'static str, &'static str),
     pub(crate) read: fn(&Parts) -> Result<Command, String>,
 }
 
-/// The range of a value.
+/// The valid range of a command's argument, with the error message for a value outside it.
 pub(crate) struct Limit {
     pub(crate) value: &'static str,
     pub(crate) range: RangeInclusive<u64>,
     pub(crate) message: &'static str,
 }
 
-/// The texts of a command: templates for [`fill`]. `{s}` is the *s* of a plural.
+/// The text templates of a command, for [`fill`]. `{s}` is the plural suffix *s*.
 pub struct CommandTexts {
     /// The command's line in a trace.
     pub trace: &'static str,
@@ -75,12 +78,12 @@ pub struct CommandTexts {
     pub page: &'static str,
     /// The command's label on the timeline.
     pub mark: &'static str,
-    /// Whether the command breaks something.
+    /// Whether the command injects a fault.
     pub is_fault: bool,
 }
 
-/// A value of a command, as files write it. `name` is its name in the pattern: a time's name ends in `_us`, but files
-/// have milliseconds.
+/// An argument of a command, with its syntax in scenario files. `name` is its name in the pattern. The name of a time
+/// ends in `_us`, although files give it in milliseconds.
 pub(crate) trait Argument {
     /// Parses the value from its part of an action's text.
     fn read(text: &str, name: &str, action: &str) -> Result<Self, String>
@@ -90,21 +93,21 @@ pub(crate) trait Argument {
     /// Writes the value in the format that [`Argument::read`] parses.
     fn write(&self, name: &str) -> String;
 
-    /// The value as a number, if it can have a limit.
+    /// Returns the value as a number for range checks, or `None` if it cannot have a limit.
     fn amount(&self) -> Option<u64> {
         None
     }
 
-    /// The first of its nodes that does not exist. `have` returns the number of nodes of a kind.
+    /// Returns the first node in the argument that does not exist. `have` returns the number of nodes of a kind.
     fn missing(&self, _have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
         None
     }
 }
 
-/// The values of a command by their names.
+/// The arguments of a command, with their names.
 pub(crate) type Arguments<'a> = Vec<(&'static str, &'a dyn Argument)>;
 
-/// The text of an action, cut into values with the names that its pattern gives them.
+/// The text of an action, split into arguments that are named after the placeholders of its pattern.
 pub(crate) struct Parts<'a> {
     pub(crate) action: &'static str,
     pub(crate) values: Vec<(&'static str, &'a str)>,
@@ -118,12 +121,12 @@ impl Parts<'_> {
 }
 
 impl ActionForm {
-    /// The forms that the reference lists, one for each name.
+    /// Returns the forms that the reference documentation lists, one for each action name.
     pub fn all() -> impl Iterator<Item = &'static ActionForm> {
         table::FORMS.iter().filter(|form| !form.example.is_empty())
     }
 
-    /// The forms of the action of that name. The first has the example.
+    /// Returns all forms of the action called `name`. The first one has the example.
     pub(crate) fn named(name: &str) -> impl Iterator<Item = &'static ActionForm> {
         table::FORMS.iter().filter(move |form| form.name() == name)
     }
@@ -150,7 +153,7 @@ impl Command {
         }
     }
 
-    /// The name of its topic or group, if it has one, and the command without that name.
+    /// Returns the name of the topic or group that the command is addressed to, if any, and the inner command.
     #[must_use]
     pub fn split(&self) -> (Option<&str>, &Self) {
         match self {
@@ -159,7 +162,7 @@ impl Command {
         }
     }
 
-    /// The name of the topic that it creates.
+    /// Returns the name of the topic that the command creates, if it creates one.
     #[must_use]
     pub fn created_topic(&self) -> Option<&str> {
         match self {
@@ -172,8 +175,8 @@ impl Command {
         }
     }
 
-    /// The command's form in files, and its values. `None` for a live setting, and for a record without a chosen
-    /// partition.
+    /// Returns the command's syntax in scenario files, and its arguments. `None` for a live setting, and for a `Send`
+    /// without a partition.
     pub(crate) fn form(&self) -> Option<(&'static ActionForm, Arguments<'_>)> {
         let mut arguments = Vec::new();
         let pattern = self.pattern(&mut arguments)?;
@@ -181,14 +184,15 @@ impl Command {
         Some((form, arguments))
     }
 
-    /// The command as files write it.
+    /// Formats the command in the syntax of scenario files. Returns `None` if it has no `ActionForm`.
     pub(crate) fn written(&self) -> Option<String> {
         let text = self.form().map(|(form, arguments)| written(form.pattern, &arguments))?;
         let has_no_fields = matches!(self, Self::Admin { value, .. } if value.0.is_empty());
         Some(text[..text.len() - usize::from(has_no_fields)].to_owned())
     }
 
-    /// Label and hint of its button in a menu; empty where they depend on more than the command.
+    /// Returns the label and the hint of the command's menu button. Both are empty if they depend on more than the
+    /// command.
     #[must_use]
     pub fn button(&self) -> (String, &'static str) {
         self.form().map_or((String::new(), ""), |(form, arguments)| {
@@ -197,7 +201,7 @@ impl Command {
     }
 }
 
-/// Replaces each name in braces by its value, as files write it.
+/// Replaces each name in braces by that argument, in the syntax of scenario files.
 fn written(template: &str, arguments: &Arguments) -> String {
     let mut text = String::new();
     for (index, part) in template.split(['{', '}']).enumerate() {
@@ -210,7 +214,7 @@ fn written(template: &str, arguments: &Arguments) -> String {
 }
 
 impl CommandFact {
-    /// Fills in one of the texts.
+    /// Renders the command with the text template that `which` selects.
     pub fn text(&self, which: fn(&CommandTexts) -> &'static str, style: &dyn Style) -> String {
         let mut values: Vec<(&str, FieldValue)> = Vec::new();
         let texts = self.texts(&mut |name, value| values.push((name, value)));
@@ -221,7 +225,7 @@ impl CommandFact {
         })
     }
 
-    /// Returns whether the command breaks something.
+    /// Returns whether the command injects a fault.
     #[must_use]
     pub fn is_fault(&self) -> bool {
         self.texts(&mut |_, _| ()).is_fault
@@ -244,7 +248,7 @@ impl CommandFact {
     }
 }
 
-/// Converts a value that cannot be copied into the form that a trace keeps.
+/// Converts a field of a command that is not `Copy` into the compact form that a trace stores.
 trait Kept<T> {
     fn kept(value: &T) -> Self;
 }
@@ -253,7 +257,7 @@ impl<T> Kept<T> for () {
     fn kept(_: &T) -> Self {}
 }
 
-/// The length of a list.
+/// A trace stores only the length of a list.
 impl<T> Kept<Vec<T>> for u32 {
     fn kept(list: &Vec<T>) -> Self {
         u32::try_from(list.len()).unwrap_or(u32::MAX)
@@ -266,33 +270,33 @@ impl Kept<Vec<BrokerId>> for BrokerList {
     }
 }
 
-/// Always `None` here: a key or a group gets its id when its text enters the dictionary.
+/// Always converts to `None`: a key or a group gets its id later, when its text is added to the dictionary.
 impl<T> Kept<T> for Option<KeyId> {
     fn kept(_: &T) -> Self {
         None
     }
 }
 
-/// A rule for keys, as a trace keeps it.
+/// A `KeyRule` in the compact form that a trace stores.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum KeyFact {
-    /// No key.
+    /// Records have no key.
     None,
-    /// The subject.
+    /// The key is the record's subject.
     Subject,
-    /// The subject and a number.
+    /// The key is the subject, salted with a random number.
     Salt {
         /// Keys per subject.
         shards: u32,
-        /// Number of subjects that the rule is for; 0 for all.
+        /// Number of subjects that are salted; 0 for all.
         only: u32,
     },
-    /// The subject and a second part.
+    /// The key consists of the subject and a second part.
     Compound {
-        /// Number of second parts.
+        /// Number of distinct values of the second part.
         count: u32,
     },
-    /// The subject and the number of a time bucket.
+    /// The key is the subject, salted with the number of a time bucket.
     TimeSalt {
         /// The length of a bucket, in milliseconds.
         bucket_ms: u32,
@@ -314,48 +318,48 @@ impl Kept<KeyRule> for KeyFact {
     }
 }
 
-/// A fault of a process, or its end.
+/// A fault to inject into a process, or the recovery from one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ProcessFault {
-    /// Kills it (`kill -9`).
+    /// Kills the process (`kill -9`).
     Crash,
-    /// Ends it in order (SIGTERM).
+    /// Shuts the process down cleanly (SIGTERM).
     Stop,
-    /// Freezes it (SIGSTOP, or a long garbage collection).
+    /// Freezes the process (SIGSTOP, or a long garbage collection).
     Pause,
-    /// Lets it continue (SIGCONT).
+    /// Resumes a paused process (SIGCONT).
     Resume,
-    /// Starts it again.
+    /// Starts a process that has exited.
     Start,
-    /// Kills it and deletes its log directories.
+    /// Kills the process and deletes its log directories.
     LoseDisk,
-    /// Cuts the power of its machine: the process dies, and the page cache is lost.
+    /// Cuts the power of the machine: the process dies, and the page cache is lost.
     PowerCut,
 }
 
-/// What happens to the leader that a real client writes to.
+/// A fault to inject into the partition leader that a real client writes to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum LeaderFault {
     /// The leader is killed.
     Crash,
-    /// The leader ends in order.
+    /// The leader shuts down cleanly.
     Stop,
-    /// The leader stands still, with open connections.
+    /// The leader is paused, and its connections stay open.
     Pause,
     /// The leader is killed, and its logs are deleted.
     LoseDisk,
-    /// Clients still reach it, but other brokers and the controllers do not.
+    /// Clients can still reach the leader, but other brokers and the controllers cannot.
     Isolate,
 }
 
-/// What happens to all brokers of a rack.
+/// A fault to inject into all brokers of a rack, or the recovery from one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum RackFault {
     /// The brokers' machines lose power.
     PowerCut,
     /// The brokers are killed.
     Crash,
-    /// The brokers end in order.
+    /// The brokers shut down cleanly.
     Stop,
     /// The brokers start again.
     Start,

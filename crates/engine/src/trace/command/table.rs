@@ -15,10 +15,10 @@ use crate::wire::{KafkaVersion, OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The last partition that a command can name.
+/// The highest partition index that a command can name.
 const LAST_PARTITION: u64 = Limits::MAX_PARTITIONS as u64 - 1;
 
-/// The type of a field in a trace, and its value there.
+/// Expands to the type or the value that a command's field has in `CommandFact`.
 macro_rules! kept {
     (type $type:ty) => {
         $type
@@ -39,7 +39,7 @@ macro_rules! arguments {
     ($list:ident [$($value:ident),*]) => { $($list.push((stringify!($value), $value as &dyn Argument));)* };
 }
 
-/// Reads values from the parts of a text.
+/// Parses the named arguments of an action into local variables.
 macro_rules! read {
     ($parts:ident [$($value:ident),*]) => { $(let $value = $parts.read(stringify!($value))?;)* };
 }
@@ -67,14 +67,15 @@ macro_rules! commands {
         )*
         ;
     )*) => {
-        /// Something done to a run at a virtual time. Part of the link and of the trace.
+        /// An action on a running simulation, at a virtual time. Commands are recorded in the run's link and in its
+        /// trace.
         #[derive(Debug, Clone, PartialEq, Eq)]
         #[allow(missing_docs)] // Field names are self-explanatory.
         pub enum Command {
             $($(#[$doc])* $name $({ $($field: $type),* })? $(($($part_type),*))?,)*
         }
 
-        /// A [`Command`] as a trace keeps it.
+        /// A [`Command`] in the compact form that a trace stores.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[allow(missing_docs)] // Field names are self-explanatory.
         pub enum CommandFact {
@@ -84,7 +85,7 @@ macro_rules! commands {
                 $(($(kept!(type $part_type $(=> $part_kept)?)),*))?,)*
         }
 
-        /// The number of the command and its fields, in their order.
+        /// Hashes the command's number, and then its fields in order.
         impl Hash for CommandFact {
             fn hash<H: Hasher>(&self, state: &mut H) {
                 match self {
@@ -98,7 +99,7 @@ macro_rules! commands {
         }
 
         impl Command {
-            /// The command as a trace keeps it. The numbers of keys and groups are not known yet.
+            /// Converts the command to the form that a trace stores. The ids of keys and groups are not filled in yet.
             #[must_use]
             pub fn fact(&self) -> CommandFact {
                 match self {
@@ -108,7 +109,8 @@ macro_rules! commands {
                 }
             }
 
-            /// The pattern of its form in files. Adds its values to `arguments`.
+            /// Returns the pattern of the command's syntax in scenario files, or `None` if it has none. Appends its
+            /// values to `arguments`.
             pub(super) fn pattern<'a>(&'a self, arguments: &mut Arguments<'a>) -> Option<&'static str> {
                 match self {
                     $($($(Self::$name $shape => {
@@ -127,7 +129,7 @@ macro_rules! commands {
                 match self { $(Self::$name { .. } => [$(Scope::$scope,)? Scope::Run][0],)* }
             }
 
-            /// Its texts. Calls `tell` with the name and the value of each part.
+            /// Returns the command's text templates, and calls `tell` with the name and the value of each argument.
             pub(super) fn texts(&self, tell: &mut dyn FnMut(&'static str, FieldValue)) -> &'static CommandTexts {
                 match self {
                     $($($(Self::$name $shape => {
@@ -145,7 +147,7 @@ macro_rules! commands {
             }
         }
 
-        /// All forms of commands in files.
+        /// The syntax of all commands in scenario files.
         #[allow(unused_variables)] // Some forms have no values.
         pub(super) static FORMS: &[ActionForm] = &[$($($(ActionForm {
             pattern: $pattern,
@@ -162,12 +164,12 @@ macro_rules! commands {
 }
 
 commands! {
-    /// Gives a command to the topic or the group with that name, and not to the first one: `payments/rate:500`. In a
-    /// trace, it is the cause of that command.
+    /// Addresses a command to the topic or the group with that name, instead of the first one: `payments/rate:500`. In
+    /// a trace, this event is the cause of the inner command.
     31 For { name: String => Option<KeyId>, command: Box<Command> => () }
         | { name, .. } [name] trace "for {name}" page "chose {name} for the next action" mark "for {name}";
 
-    // What is sent.
+    // The workload.
 
     /// Sets the rate of all producers of a topic together, in records per second. Ends running bursts.
     0 Rate(per_second: u32) for Topic
@@ -176,11 +178,11 @@ commands! {
             page "set the rate to {per_second} records/s"
             mark "{per_second} records/s";
 
-    /// Sets how often each key comes.
+    /// Sets the key distribution of the workload.
     1 Distribution(distribution: KeyDistribution => ()) for Topic
         | (_) [] trace "other keys" page "changed the keys" mark "new keys";
 
-    /// Sets the keys that the records of the rate are about.
+    /// Sets the keys for which the workload generates records.
     1 Keys(keys: Vec<String> => ()) for Topic
         | (_) [] trace "other keys" page "changed the keys" mark "new keys";
 
@@ -215,7 +217,7 @@ commands! {
             page "set the key to the subject and one of {count} second parts"
             mark "compound keys";
 
-    /// Limits how often the application sends about these subjects, and about no others.
+    /// Sets the application's send rate limits for these subjects. All other subjects are unlimited.
     16 SendLimits(limits: Vec<SendLimit> => u32) for Topic
         | (0) []
             trace "limits of the source for 0 subjects"
@@ -226,7 +228,8 @@ commands! {
             page "limited the send rate of {subjects} subjects"
             mark "send limit";
 
-    /// Sends one record from the producer that reports on the key. Without a partition, the partitioner chooses one.
+    /// Sends one record from the producer that is responsible for the key. Without a partition, the partitioner chooses
+    /// one.
     4 Send { key: Option<String> => Option<KeyId>, value: String => (), partition: Option<u16> } for Topic
         | { key: Some(key), value, partition: Some(partition) } [partition, key, value]
             file "send-to:{partition}:{key}:{value}" "send-to:3:key:value"
@@ -246,8 +249,8 @@ commands! {
 
     // Processes, disks and the network.
 
-    /// Does something to a process. Where a broker and a controller share one (`process.roles=broker,controller`), it
-    /// happens to both.
+    /// Injects a fault into a process, or recovers from one. If a broker and a controller share the process
+    /// (`process.roles=broker,controller`), both are affected.
     5 Process { node: NodeId, fault: ProcessFault }
         | { node, fault: ProcessFault::Crash } [node]
             file "crash:{node}" "crash:b3"
@@ -286,7 +289,7 @@ commands! {
             button "Cut the power" "It dies, and records that are only in memory are gone."
             trace "cut the power of {node}" page "cut the power of {node}" fault "cut the power of {node}";
 
-    /// Does the same to all brokers of a rack at once.
+    /// Injects a fault into all brokers of a rack at once, or starts them again.
     56 Rack { rack: String => Option<KeyId>, fault: RackFault }
         | { rack, fault: RackFault::PowerCut } [rack]
             file "rack:{rack}:power-cut" "rack:a:power-cut"
@@ -306,7 +309,7 @@ commands! {
             button "Start rack {rack} again" "Starts all its brokers that are down."
             trace "start rack {rack}" page "started the brokers of rack {rack} again" mark "start rack {rack}";
 
-    /// Starts a new broker with the next id. In a cluster with racks it joins that rack, or else the smallest one.
+    /// Starts a new broker with the next id. In a cluster with racks it joins the given rack, or else the smallest one.
     66 AddBroker(rack: Option<String> => ())
         | (None) []
             file "add-broker" "add-broker"
@@ -325,7 +328,7 @@ commands! {
             button "Remove from the cluster" "Stops it, and unregisters it."
             trace "remove {broker}" page "removed {broker} from the cluster" mark "remove {broker}";
 
-    /// Limits the bytes that a broker's disk takes per second. `None` removes the limit, and 0 is a full disk.
+    /// Limits the write throughput of a broker's disk. `None` removes the limit, and 0 is a full disk.
     6 SlowDisk { broker: BrokerId, bytes_per_s: Option<u64> }
         | { broker, bytes_per_s: None } [broker]
             file "slow-disk:{broker}:off" "slow-disk:b3:5000"
@@ -346,7 +349,8 @@ commands! {
             page "slowed the disk of {broker} to {bytes_per_s} bytes/s"
             fault "slow the disk of {broker}";
 
-    /// Lets the remote store of tiered storage refuse such calls, or all, until [`Command::StoreWorks`].
+    /// Makes the remote store of tiered storage refuse this kind of call, or all calls for `None`, until
+    /// [`Command::StoreWorks`].
     100 StoreFails(call: Option<StoreCall>)
         | (None) []
             file "store:down" "store:down"
@@ -360,14 +364,14 @@ commands! {
         | (Some(call)) [call]
             trace "store refuses to {call}" page "made the remote store refuse to {call}" fault "store fails";
 
-    /// Ends the refusals of the remote store.
+    /// Makes the remote store of tiered storage accept all calls again.
     101 StoreWorks
         | {} []
             file "store:up"
             button "Bring the remote store back" "The leaders copy what has piled up."
             trace "store up" page "brought the remote store back" mark "store up";
 
-    /// Sets how long the remote store needs for a read.
+    /// Sets the read latency of the remote store.
     102 SlowStore(read_us: Micros)
         | (read_us) [read_us]
             file "slow-store:{read_us}" "slow-store:700" "makes each read from the remote store take 700 ms"
@@ -377,7 +381,8 @@ commands! {
             page "set a read from the remote store to {read_us:ms} ms"
             mark "store changes speed";
 
-    /// Holds all messages between these nodes until the network is healed. The nodes are not told.
+    /// Partitions the network: holds back all messages between these nodes until it is healed. The nodes are not
+    /// notified.
     7 Cut { from: NodeSet, to: NodeSet, both_ways: bool }
         | { from, to, both_ways: true } [from, to]
             file "cut:{from}:{to}" "cut:b1,b2:b3,p"
@@ -390,8 +395,8 @@ commands! {
                 "stops messages from the first list to the second"
             trace "cut {from} → {to}" page "cut the network from {from} to {to}" fault "cut the network";
 
-    /// Delays messages between these nodes, one way by `delay_us`. Of a thousand messages, `loss_permille` are lost the
-    /// first time. As TCP does, the network sends them again: they come later, in order.
+    /// Adds `delay_us` of one-way latency between these nodes, and drops `loss_permille` of every thousand messages on
+    /// the first attempt. As with TCP, these are retransmitted, so they arrive later but in order.
     8 Impair { from: NodeSet, to: NodeSet, delay_us: Micros, loss_permille: u16 }
         | { from, to, delay_us, loss_permille } [from, to, delay_us, loss_permille]
             file "impair:{from}:{to}:{delay_us}:{loss_permille}" "impair:b1:b2:50:20"
@@ -403,7 +408,7 @@ commands! {
                   packets"
             fault "slow the network";
 
-    /// Ends all cuts and delays of the network.
+    /// Removes all network partitions and delays.
     9 Heal
         | {} []
             file "heal" "heal" "ends all faults of the network; messages that were held arrive"
@@ -420,7 +425,7 @@ commands! {
     // Administrators.
 
     /// Runs `kafka-leader-election` for all partitions of the topic. An unclean election may choose a leader outside
-    /// the ISR, where no replica in it is alive.
+    /// the ISR if no replica in the ISR is alive.
     10 ElectLeaders { unclean: bool } for Topic
         | { unclean: false } []
             file "elect:preferred" "elect:preferred"
@@ -443,7 +448,7 @@ commands! {
             page "asked for {partitions} partitions"
             mark "{partitions} partition{s}";
 
-    /// Gives a partition other replicas, the preferred leader first (`kafka-reassign-partitions`).
+    /// Reassigns a partition to these replicas, with the preferred leader first (`kafka-reassign-partitions`).
     12 Reassign { partition: u16, replicas: Vec<BrokerId> => BrokerList } for Topic
         | { partition, replicas } [partition, replicas]
             file "reassign:{partition}:{replicas}" "reassign:0:2,3,1"
@@ -463,7 +468,7 @@ commands! {
             page "asked to spread the topic over brokers {replicas}"
             mark "reassign the topic";
 
-    /// The same for all topics, also for Kafka's own.
+    /// Reassigns the partitions of all topics to these brokers, including Kafka's internal topics.
     96 ReassignAll(replicas: Vec<BrokerId> => BrokerList)
         | (replicas) [replicas]
             file "reassign-all:{replicas}" "reassign-all:1,2,4"
@@ -472,7 +477,7 @@ commands! {
             page "asked to spread all topics over brokers {replicas}"
             mark "reassign all topics";
 
-    /// Makes a follower stop copying a partition. It leaves the ISR at once.
+    /// Makes a follower stop replicating a partition. It leaves the ISR at once.
     48 FallBehind { partition: u16, broker: BrokerId } for Topic
         | { partition, broker } [partition, broker]
             file "fall-behind:{partition}:{broker}" "fall-behind:0:b3"
@@ -482,7 +487,8 @@ commands! {
             page "let {broker} fall behind in P{partition}"
             mark "P{partition} out of sync";
 
-    /// A fault of the leader of the partition that a real client has written last. The command for that broker follows.
+    /// Injects a fault into the leader of the partition that a real client last wrote to, by issuing a command for that
+    /// broker.
     97 Leader(fault: LeaderFault)
         | (LeaderFault::Crash) []
             file "leader:crash" "leader:crash"
@@ -502,14 +508,14 @@ commands! {
             file "leader:isolate"
             trace "isolate the leader" page "chose the leader, to cut it off" mark "isolate the leader";
 
-    /// Ends the faults of brokers, controllers and the network. A command for each of them follows.
+    /// Recovers from all faults of brokers, controllers and the network, by issuing a command for each of them.
     98 Recover
         | {} []
             file "recover" "recover"
                 "heals the network, and starts or resumes each broker and controller that is down or paused"
             trace "recover" page "ended all faults" mark "recover";
 
-    /// Loses the next acknowledgement for each real client.
+    /// Drops the next acknowledgement to each real client.
     99 LoseAnswer
         | {} []
             file "lose-answer" "lose-answer"
@@ -518,7 +524,7 @@ commands! {
             button "Lose an answer" "The next write of a real client is stored, but its connection breaks."
             trace "lose the next answer" page "made the next answer to a write get lost" mark "lose an answer";
 
-    /// Lets all followers copy again that [`Command::FallBehind`] has stopped.
+    /// Resumes replication on all followers that [`Command::FallBehind`] has stopped.
     49 CatchUp
         | {} []
             file "catch-up" "catch-up" "lets all followers replicate again that have fallen behind with `fall-behind`"
@@ -569,7 +575,7 @@ commands! {
     33 CleanupPolicy(policy: CleanupPolicy) for Topic
         | (policy) [policy] trace "cleanup.policy={policy}" page "set cleanup.policy to {policy}" mark "policy {policy}";
 
-    /// Makes the records of a partition before an offset unreadable (`kafka-delete-records`).
+    /// Deletes the records of a partition before an offset (`kafka-delete-records`).
     34 DeleteRecords { partition: u16, offset: Offset } for Topic
         | { partition, offset } [partition, offset]
             file "delete-records:{partition}:{offset}" "delete-records:1:17"
@@ -586,7 +592,8 @@ commands! {
             page "set {quota} to {bytes_per_s} for every client"
             mark "{quota} {bytes_per_s}";
 
-    /// Sends dead letters back to the topic: the one at this partition and offset of the dead-letter topic, or all.
+    /// Sends dead letters back to the main topic: the one at this partition and offset of the dead-letter topic, or all
+    /// for `None`.
     21 Redrive(only: Option<(u16, Offset)>) for Group
         | (None) []
             file "redrive:all" "redrive:all"
@@ -635,7 +642,7 @@ commands! {
             button "Abort the transaction" "abortTransaction(): its records stay in the log, and readers skip them."
             trace "p{producer} aborts" page "aborted the transaction of producer {producer}" mark "abort";
 
-    /// Kills a consumer's process the next time that a call of its application has returned.
+    /// Kills a consumer's process right after its application next returns from `call`.
     36 CrashAfter { consumer: u8, call: CallName }
         | { consumer, call } [consumer, call]
             file "crash-after:c{consumer}:{call}" "crash-after:c1:send"
@@ -663,7 +670,7 @@ commands! {
             page "resumed the application of consumer {consumer}"
             mark "consumer {consumer} resumes";
 
-    /// Sets how long a consumer's application works on each record; `None` for as long as the setting says.
+    /// Sets the processing time per record of a consumer's application. `None` restores the configured time.
     24 Slow { consumer: u8, processing_us: Option<Micros> }
         | { consumer, processing_us: None } [consumer]
             file "slow:c{consumer}:off" "slow:c1:200"
@@ -736,7 +743,7 @@ commands! {
             page "asked to reset the offset of {group} in P{partition} to {offset}"
             mark "reset offsets";
 
-    /// Makes the application of a producer close it, and open one with another `transactional.id`.
+    /// Makes an application close its producer, and open a new one with another `transactional.id`.
     57 TransactionalId { producer: u8, id: String => Option<KeyId> }
         | { producer, id } [producer, id]
             file "transactional-id:p{producer}:{id}" "transactional-id:p1:test-shop"
@@ -759,7 +766,7 @@ commands! {
             button "Delete the group" "kafka-consumer-groups --delete: its committed offsets are lost."
             trace "delete group {group}" page "asked to delete group {group}" mark "delete a group";
 
-    /// Sets which records cannot be processed.
+    /// Sets the rules for poison pills: the records that cannot be processed.
     18 Poison(rules: Vec<Poison> => u32) for Group
         | (0) [] trace "no poison" page "fixed all poison pills" mark "poison pills fixed"
         | (rules) [rules]
@@ -774,7 +781,7 @@ commands! {
             page "made {percent} of 100 attempts fail"
             mark "{percent} % of attempts fail";
 
-    /// Takes the service that applications call down, or brings it back.
+    /// Takes down the downstream service that the consumers' applications call, or brings it back.
     20 Downstream { down: bool } for Group
         | { down: true } []
             trace "downstream is down" page "took down the service that consumers call" mark "service down"
@@ -783,7 +790,7 @@ commands! {
 
     // The systems around Kafka.
 
-    /// Sets the requests per second to the service.
+    /// Sets the request rate of the simulated service, in requests per second.
     40 ServiceRate(per_second: u32)
         | (per_second) [per_second]
             trace "service takes {per_second} requests/s"
@@ -802,7 +809,7 @@ commands! {
             page "deployed the consumers with the schema {schema}"
             mark "consumers read {schema}";
 
-    /// Sets where the service writes.
+    /// Sets where the simulated service writes the data of a request.
     39 ServiceWrites(writes: ServiceWrites)
         | (writes) [writes] trace "service writes {writes}" page "set service.writes to {writes}" mark "{writes}";
 
@@ -849,7 +856,7 @@ commands! {
             button "Upgrade" "Each broker stops, and starts with a new version."
             trace "upgrade" page "began an upgrade" mark "upgrade";
 
-    /// Stops a broker or a controller if it runs, and starts it with that version.
+    /// Restarts a broker or a controller with the given Kafka version, or starts it if it is down.
     105 Restart { node: NodeId, version: KafkaVersion }
         | { node, version } [node, version]
             file "restart:{node}:{version}" "restart:b2:3.9"
@@ -867,7 +874,7 @@ commands! {
             button "Finalize {version}" "Switches the new features on. There is no way back."
             trace "finalize {version}" page "asked to finalize Kafka {version}" mark "finalize {version}";
 
-    /// Sets when a rolling restart stops the next broker, also for the one that is under way.
+    /// Sets when a rolling restart stops the next broker. Also applies to a restart in progress.
     77 RestartOrder(order: RestartOrder)
         | (order) [order] trace "restart.order={order}" page "set restart.order to {order}" mark "{order}";
 
@@ -882,11 +889,11 @@ commands! {
                 "gives the producers of the topic a valid certificate, the right password and an ACL to write"
             trace "valid credentials" page "gave the producers valid credentials" mark "valid credentials";
 
-    /// Takes a step of the move from RabbitMQ to Kafka.
+    /// Performs a step of the migration from RabbitMQ to Kafka.
     46 Migration(step: MigrationStep)
         | (step) [step] trace "migration step {step}" page "took the step {step} of the migration" mark "{step}";
 
-    /// Chooses how the next steps of that move divide the messages between the two sides.
+    /// Chooses how the next migration steps switch messages between RabbitMQ and Kafka: by send time, or at once.
     58 MigrationSwitch { by_send_time: bool }
         | { by_send_time: true } []
             trace "migration switches by send time" page "chose to switch by send time" mark "by send time"
@@ -895,7 +902,7 @@ commands! {
 
     // The console.
 
-    /// A call of one of Kafka's tools.
+    /// Makes a call of one of Kafka's command-line tools.
     47 Admin { call: AdminCall, resource: Resource => Option<KeyId>, value: Fields => () }
         | { call: AdminCall::CreateTopic, resource, value } [resource, value]
             file "create-topic:{resource}:{value}"

@@ -1,6 +1,6 @@
-//! The facts of what applications do with records.
+//! Facts about how applications process records.
 //!
-//! `offset` is that of the record, `sequence` its number within the subject.
+//! `offset` is the offset of the record, and `sequence` is its sequence number within its subject.
 
 macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
     /// Consumer: the application processed a record, `latency_us` after its `send()`.
@@ -16,8 +16,9 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         trace "failed at {partition}@{offset} {subject}#{sequence}, attempt {attempt}: {exception}",
         page "could not process record {sequence} about {subject} ({partition}, offset {offset}): {why}",
         event "attempt failed" "an application could not process a record",
-    /// Consumer: the application sends a record on, by the producer in its process. `partition` and `offset` are those
-    /// that the record comes from; it is not tried again before `due_us`.
+    /// Consumer: the application forwards a record to a retry topic, the dead-letter topic or back to the main topic,
+    /// with the producer in its process. `partition` and `offset` are the record's origin. The record is not retried
+    /// before `due_us`.
     84 RecordSentOn {
         partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, due_us: Micros,
         why: FailureWhy,
@@ -37,13 +38,14 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
                                      topic: {why}",
         },
         event "record sent on" "an application sends a record to a retry topic or a DLQ",
-    /// Consumer: a record that the application sent on is stored, in `partition` at `offset`.
+    /// Consumer: a record that the application forwarded is now stored in `partition` at `offset`.
     85 RecordStoredOn { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "stored {partition}@{offset} {subject}#{sequence}",
         page "learned that record {sequence} about {subject} is stored in {partition} at offset {offset}: now it may \
               commit",
-    /// Consumer: the copy of the record at `partition` and `offset` is not stored. The application sends the copy
-    /// again if `is_resent`. Otherwise the record is unfinished again.
+    /// Consumer: forwarding the record at `partition` and `offset`, for example as a retry record or a dead letter,
+    /// failed. If `is_resent`, the application sends it again. Otherwise the original record counts as unfinished
+    /// again.
     214 CopyFailed {
         partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, error: ErrorCode,
         is_resent: bool,
@@ -73,17 +75,17 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         trace "skipped {partition}@{offset} {subject}#{sequence}",
         page "skipped record {sequence} about {subject} ({partition}, offset {offset}): it is lost for the group",
         event "record skipped" "an application passes a record over",
-    /// Consumer: the application paused a partition (`pause()`), and polls the others.
+    /// Consumer: the application paused a partition (`pause()`), and keeps polling the others.
     87 PartitionPaused { partition: PartitionId, until_us: Micros, why: PauseWhy } =>
         trace "pauses {partition} until {until_us:s}: {why}",
         page "paused {partition} until {until_us:ms} ms: {why}",
         event "partition paused" "an application pauses a partition",
-    /// Consumer: the application took a dead letter from its topic.
+    /// Consumer: the application read a record from the dead-letter topic.
     88 DeadLetterTaken { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "has dead letter {partition}@{offset} {subject}#{sequence}",
         page "took record {sequence} about {subject} from the DLQ ({partition}, offset {offset})",
         event "dead letter taken" "a person takes a dead letter from its topic",
-    /// Consumer: a record crashed its process.
+    /// Consumer: processing a record crashed the application's process.
     89 ApplicationCrashed { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "killed by {partition}@{offset} {subject}#{sequence}",
         page "was killed by record {sequence} about {subject} ({partition}, offset {offset})",

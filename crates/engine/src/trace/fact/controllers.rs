@@ -1,4 +1,4 @@
-//! The facts of the quorum of controllers, and changes of the metadata.
+//! Facts about the controller quorum and about metadata changes.
 
 macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
     /// Controller: its role in the quorum changed.
@@ -30,16 +30,16 @@ macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { 
         page "created topic {topic} with {partitions:partition}",
         mark Scenario "topic created",
         event "topic created" "the topic exists",
-    /// Controller: the topic has more partitions; `partitions` counts all of them.
+    /// Controller: added partitions to a topic. `partitions` is the new total.
     21 PartitionsAdded { topic: TopicId, partitions: u16 } is MILESTONE =>
         trace "topic {topic} has {partitions} partitions",
         page "extended topic {topic} to {partitions:partition}",
         event "partitions added" "the topic has more partitions",
-    /// Controller: a partition gets other replicas, the preferred leader first.
+    /// Controller: started to reassign a partition to `replicas`, with the preferred leader first.
     19 ReassignmentStarted { partition: PartitionId, replicas: BrokerList } is MILESTONE =>
         trace "reassigns {partition} to {replicas}",
         page "starts to move {partition} to brokers {replicas}",
-    /// Controller: a partition has the replicas of its reassignment.
+    /// Controller: completed the reassignment of a partition.
     20 ReassignmentCompleted { partition: PartitionId } is MILESTONE =>
         trace "{partition} is reassigned",
         page "moved {partition}: all its new replicas are in sync",
@@ -56,12 +56,12 @@ macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { 
     107 EligibleLeadersChanged { on: bool } =>
         trace "eligible.leader.replicas.version={on}",
         page if on { "now keeps eligible leader replicas (ELR)" } else { "no longer keeps eligible leader replicas (ELR)" },
-    /// Controller: finalized another level of a feature.
+    /// Controller: finalized a new level of a feature.
     245 FeatureChanged { feature: &'static str, level: u8 } is MILESTONE =>
         trace "{feature}={level}",
         page "set {feature} to {level} for the whole cluster",
         event "feature changed" "the cluster has another level of a feature",
-    /// Controller: wrote the `min.insync.replicas` of its own file as the cluster's.
+    /// Controller: set the cluster-wide `min.insync.replicas` to the value in its own properties file.
     246 MinimumTakenOver { minimum: u8 } is MILESTONE =>
         trace "min.insync.replicas={minimum} for the cluster",
         page "set min.insync.replicas of the cluster to its own value, {minimum}: that beats the files of the brokers",

@@ -24,32 +24,33 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "computed the assignment for epoch {epoch}, {partitions:partition} for {members:member}: each learns \
               its part by heartbeat",
         settings &["group.remote.assignor", "group.consumer.assignment.interval.ms"],
-    /// Coordinator: a member is one step nearer to its target assignment (KIP-848). `epoch` is the member's after the
-    /// step, `partitions` the number that the step is about.
+    /// Coordinator: a member took one reconciliation step towards its target assignment (KIP-848). `epoch` is the
+    /// member epoch after the step, and `partitions` is the number of partitions involved.
     76 MemberReconciles { consumer: NodeId, step: ReconcileStep, epoch: u32, partitions: u32 } is MILESTONE | OF_GROUP =>
         trace "{consumer} {step} {partitions} member epoch {epoch}",
         page step.words(),
         settings &["group.consumer.heartbeat.interval.ms"],
-    /// Broker: coordinates the groups of a partition of `__consumer_offsets`, and found `groups` in it.
+    /// Broker: became the coordinator for a partition of `__consumer_offsets`, and loaded `groups` groups from it.
     37 CoordinatorLoaded { partition: PartitionId, groups: u32 } is MILESTONE =>
         trace "coordinates the groups of {partition}, {groups} found",
         page "now coordinates groups in {partition}: it found {groups}",
-    /// Broker: does not coordinate the groups of that partition any more.
+    /// Broker: is no longer the coordinator for the groups in a partition of `__consumer_offsets`.
     38 CoordinatorUnloaded { partition: PartitionId } =>
         trace "does not coordinate the groups of {partition} any more",
         page "no longer coordinates groups in {partition}",
-    /// Coordinator: the members know more than one assignor, and the group chose its first or another one.
+    /// Coordinator: selected the group's assignor for the first time, or changed it, when the members support more than
+    /// one.
     82 GroupProtocolChosen { group: Option<KeyId>, protocol: &'static str } is MILESTONE | OF_GROUP =>
         trace "the group uses {protocol}",
         page "chose an assignor that all members know: {protocol}",
-    /// Coordinator: a member's session ended, or it did not join or sync in time.
+    /// Coordinator: removed a member, because its session timed out or it did not join or sync in time.
     57 MemberRemoved { consumer: NodeId } is MILESTONE | OF_GROUP =>
         trace "removed {consumer} from the group",
         page "removed {consumer} from the group: it did not answer in time",
         settings &["session.timeout.ms", "max.poll.interval.ms"],
         event "member removed" "a consumer was silent for too long, and is no member any more",
-    /// Coordinator: a process joined with the `group.instance.id` of member `was`, and takes its place. Most often it
-    /// is the same process, restarted.
+    /// Coordinator: a process joined with the `group.instance.id` of member `was`, and replaces it. Usually it is the
+    /// same process after a restart.
     79 StaticMemberReplaced { consumer: NodeId, was: NodeId } is MILESTONE | OF_GROUP =>
         trace if consumer == was {
             "{consumer} is back, the same member as before"
@@ -58,11 +59,11 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         },
         page "knows {consumer} by its group.instance.id, and gives its partitions back",
         event "member replaced" "a restarted process takes its old place (`group.instance.id`)",
-    /// Coordinator: refused a request of a static member whose place process `by` has taken.
+    /// Coordinator: fenced a request of a static member, because process `by` has replaced that member.
     80 InstanceFenced { consumer: NodeId, by: NodeId, api: Api } is MILESTONE | OF_GROUP =>
         trace "fenced {consumer}, which asks {api}: {by} has its place",
         page "refused {consumer}: {by} joined later with the same group.instance.id",
-    /// Coordinator: a static member did not join, and stays a member in the next generation.
+    /// Coordinator: a static member did not rejoin, but stays a member in the next generation.
     81 StaticMemberAwaited { consumer: NodeId } is MILESTONE | OF_GROUP =>
         trace "{consumer} is away and stays a member",
         page "keeps {consumer} in the group, although it did not join: a static member keeps its partitions until its \
@@ -90,7 +91,8 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     78 NothingAssigned { generation: u32 } is OF_GROUP =>
         trace "gets nothing more generation {generation}",
         page "got no new partitions in generation {generation}",
-    /// Consumer: reads from `offset` on, which is the group's committed offset, or else that of `auto.offset.reset`.
+    /// Consumer: set its position to `offset`, which is the group's committed offset if `committed`, and otherwise
+    /// comes from `auto.offset.reset`.
     62 PositionSet { partition: PartitionId, offset: Offset, committed: bool } =>
         trace if committed {
             "reads {partition} from {offset} by committed offset"
@@ -161,11 +163,11 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "could not delete the group, {error}: it must exist and be empty",
         mark Symptom "deletion refused: {error}",
         event "request refused",
-    /// Consumer: `seek()` threw, because the partition of that number is not assigned to it.
+    /// Consumer: `seek()` threw an exception, because `partition` is not assigned to the consumer.
     100 SeekRefused { partition: u16 } is MILESTONE =>
         trace "seek refused: partition {partition} is not assigned",
         page "cannot seek in partition {partition}: it does not own it",
-    /// Consumer: its process runs.
+    /// Consumer: its process started.
     97 ConsumerStarted is MILESTONE | OF_GROUP =>
         trace "started",
         page "started, and looks for its group's coordinator",
@@ -175,7 +177,7 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         trace "application hangs",
         page "hangs while it processes a record: no poll(), but still heartbeats",
         event "hangs" "an application does not come back to poll()",
-    /// Consumer: its application, which hung, continues.
+    /// Consumer: its application resumed after hanging.
     99 ApplicationGoesOn is MILESTONE | OF_GROUP =>
         trace "application continues",
         page "resumed processing",

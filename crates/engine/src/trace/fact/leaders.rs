@@ -1,23 +1,23 @@
-//! The facts of brokers, leaders and the replicas in sync.
+//! Facts about broker registration, partition leaders and the ISR.
 
 macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
-    /// Controller: a broker registered, fenced at first.
+    /// Controller: registered a broker, which starts out fenced.
     12 BrokerRegistered { broker: BrokerId } is MILESTONE =>
         trace "registered {broker}, fenced",
         page "registered {broker}: it is fenced until it has read the metadata log",
-    /// Controller: a broker may neither lead nor be in an ISR any more.
+    /// Controller: fenced a broker, which may no longer lead a partition or be in an ISR.
     14 BrokerFenced { broker: BrokerId, why: FenceWhy } is MILESTONE =>
         trace "fenced {broker}: {why}",
         page "fenced {broker}: {why}",
         settings why.settings(),
         mark Fenced "{broker} fenced",
         event "fenced" "the controller takes a broker out of service",
-    /// Controller: a broker may lead.
+    /// Controller: unfenced a broker, which may now lead partitions.
     13 BrokerUnfenced { broker: BrokerId } is MILESTONE =>
         trace "unfenced {broker}",
         page "unfenced {broker}: it may lead and be in sync",
         event "unfenced" "a broker may lead again",
-    /// Controller: a broker is about to stop, and other brokers take over its leaderships.
+    /// Controller: a broker is in controlled shutdown, and its leaderships move to other brokers.
     15 BrokerShuttingDown { broker: BrokerId } is MILESTONE =>
         trace "moves leaderships away from {broker}",
         page "moves leadership away from {broker}, which is shutting down",
@@ -35,7 +35,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         mark Symptom "{partition} → {leader}, unclean" if epoch > 0 && how == Election::Unclean,
         mark Leader "{partition} → {leader}" if epoch > 0,
         event "new leader" "a partition gets another leader" if epoch > 0,
-    /// Controller: no replica may lead the partition.
+    /// Controller: the partition is offline, because no replica is eligible to lead it.
     17 LeaderLost { partition: PartitionId, epoch: LeaderEpoch } is MILESTONE =>
         trace "{partition} has no leader, epoch {epoch}",
         page "left {partition} without a leader, epoch {epoch}: no live replica may lead",
@@ -65,7 +65,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
         },
         settings &["min.insync.replicas"],
         event "isr changed" "a replica leaves or joins the ISR",
-    /// Broker: as leader, proposes other in-sync replicas to the controller.
+    /// Broker: as leader, proposes a new ISR to the controller.
     32 IsrProposed { partition: PartitionId, from: BrokerSet, to: BrokerSet } =>
         trace "proposes ISR {from} → {to} of {partition}",
         page if to.iter().all(|broker| from.contains(broker)) {
@@ -75,7 +75,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
             "asks the controller to add {to-from} to the ISR of {partition}: caught up"
         },
         settings if to.len() < from.len() { &["replica.lag.time.max.ms"] } else { &[] },
-    /// Broker: as leader, counts these replicas as in sync from now on.
+    /// Broker: as leader, uses this ISR from now on.
     33 IsrUpdated { partition: PartitionId, isr: BrokerSet } =>
         trace "counts on ISR {isr} of {partition}",
         page "now waits for {isr} before it commits records of {partition}",
@@ -90,7 +90,7 @@ macro_rules! leaders { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
     34 Diverged { partition: PartitionId, epoch: LeaderEpoch, end_offset: Offset } is MILESTONE =>
         trace "diverges from the leader of {partition}: epoch {epoch} ends at {end_offset}",
         page "found that its log of {partition} differs from the leader's, where epoch {epoch} ends at {end_offset}",
-    /// Broker: deleted the records from `to` on, because the leader does not have them.
+    /// Broker: truncated its log to offset `to`, because the leader does not have the later records.
     35 Truncated { partition: PartitionId, to: Offset, records: u32 } is MILESTONE =>
         trace "truncated {partition} to {to}: {records}",
         page "deleted {records} of {partition} that the leader does not have: its log now ends at {to}",

@@ -1,7 +1,7 @@
 //! The table of facts: the fields and the texts of each kind of event.
 //!
-//! Each area has a file with its entries. That is a macro, which adds them to those before, and hands all to the next
-//! area. The last one hands them to `facts!`, which declares the one enum [`Fact`].
+//! Each area has a file with a macro. The macro appends its entries to those collected so far, and passes them all to
+//! the macro of the next area. The last one passes them to `facts!`, which declares the single enum [`Fact`].
 
 #[macro_use]
 mod applications;
@@ -71,7 +71,8 @@ macro_rules! facts {
         $(mark $kind:ident $label:literal $(if $marked:expr)?,)*
         $(event $event:literal $($when:literal)? $(if $if:expr)?,)*
     )*) => {
-        /// A fact about the event's node. Small and `Copy`, because a run creates millions.
+        /// The content of a trace event: what happened at the event's node. Small and `Copy`, because a run creates
+        /// millions.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[allow(missing_docs)] // Field names are self-explanatory.
         pub enum Fact {
@@ -82,7 +83,7 @@ macro_rules! facts {
         impl Hash for Fact {
             #[inline(always)]
             fn hash<H: Hasher>(&self, state: &mut H) {
-                // Outside of the second `match`: inside, each arm would have a copy of this code.
+                // The id is hashed outside the second `match`, or each arm would duplicate this code.
                 state.write_u8(match self { $(Self::$name { .. } => $id,)* });
                 match self {
                     $(Self::$name { $($($field,)*)? $(0: $part)? } => {
@@ -126,13 +127,15 @@ macro_rules! facts {
                 None
             }
 
-            /// The template of its line in a trace. Empty for commands and messages, which have their own texts.
+            /// Returns the text template for the fact's line in a trace. Empty for commands and messages, which have
+            /// their own templates.
             pub(super) fn trace(&self) -> &'static str {
                 match *self { $(Self::$name { $($($field,)*)? $(0: $part)? } => $trace,)* }
             }
 
-            /// The template of its sentence on the page, for [`super::fill`], without the subject, which is the event's
-            /// node. Empty for commands, which have their own texts.
+            /// Returns the template of the sentence that describes the fact in the UI, for [`super::fill`]. The
+            /// sentence omits its subject, which is the event's node. Empty for commands, which have their own
+            /// templates.
             #[must_use]
             pub fn sentence(&self) -> &'static str {
                 match *self { $(Self::$name { $($($field,)*)? $(0: $part)? } => $page,)* }
@@ -152,7 +155,7 @@ macro_rules! facts {
                 match self { $(Self::$name { .. } => 0 $(| $flags)?,)* }
             }
 
-            /// Its mark on the timeline, if it has one: the kind, and the template of the label.
+            /// Returns the kind and the label template of the fact's mark on the timeline, if it has one.
             #[must_use]
             #[inline(never)]
             pub fn mark(&self) -> Option<(MarkKind, &'static str)> {
@@ -166,7 +169,7 @@ macro_rules! facts {
                 None
             }
 
-            /// Its event name in scenario files, if it has one.
+            /// Returns the event name that scenario files use for this fact, if it has one.
             #[must_use]
             #[inline(never)]
             pub fn event_name(&self) -> Option<&'static str> {
@@ -202,15 +205,15 @@ pub enum MarkKind {
     You,
     /// A command of the scenario, or a result of it.
     Scenario,
-    /// A command that breaks something.
+    /// A command that injects a fault.
     Fault,
     /// The controller fenced a broker.
     Fenced,
-    /// A partition, or the quorum of controllers, has another leader.
+    /// A partition or the controller quorum has a new leader.
     Leader,
     /// A producer sends records again.
     Retry,
-    /// A replica deleted the end of its log.
+    /// A replica truncated its log.
     Truncated,
     /// A group rebalances.
     Rebalance,
@@ -223,7 +226,7 @@ pub enum MarkKind {
 /// An event name of scenario files, which stands for one or more kinds of facts.
 #[derive(Debug, PartialEq, Eq)]
 pub struct EventKind {
-    /// Its name in a scenario file.
+    /// The name of the event in scenario files.
     pub name: &'static str,
     /// Description of the event.
     pub about: &'static str,
@@ -254,7 +257,7 @@ impl Fact {
     }
 }
 
-/// The settings that an error depends on; `otherwise` if it has none of its own.
+/// Returns the names of the settings that influence `error`, or `otherwise` if none is specific to it.
 fn settings_of(error: ErrorCode, otherwise: Settings) -> Settings {
     match error {
         ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend => &["min.insync.replicas", "acks"],

@@ -1,4 +1,4 @@
-//! The facts of processes.
+//! Facts about the lifecycle and the faults of processes.
 
 macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
     /// The process was killed.
@@ -11,13 +11,13 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
         trace "has no room in its only log directory, and ends",
         page "has no disk space left: the process ended",
         event "crashed",
-    /// Broker or controller: its version does not know the finalized levels, and its process ends.
+    /// Broker or controller: its Kafka version does not support the finalized feature levels, so its process exits.
     244 VersionTooOld { version: &'static str } is MILESTONE =>
         trace "cannot read the metadata log with {version}, and ends",
         page "cannot read the metadata log with Kafka {version}: the process ended",
         mark Symptom "{node} is too old",
         event "version too old" "a broker or a controller cannot read the metadata log, and ends",
-    /// The process shut down in order.
+    /// The process shut down cleanly.
     6 ProcessStopped is MILESTONE =>
         trace "stopped",
         page "stopped cleanly",
@@ -32,22 +32,22 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
         trace "continues",
         page "continues, unaware that time has passed",
         event "resumed" "a process that stood still runs again",
-    /// Broker: the process runs.
+    /// Broker: its process started.
     10 BrokerStarted is MILESTONE =>
         trace "started",
         page "started, and registers with the active controller",
         event "started" "a broker or a consumer starts",
-    /// Broker: all that was in its log directories is gone.
+    /// Broker: lost all data in its log directories.
     9 DiskLost is MILESTONE =>
         trace "lost its disk",
         page "lost its disk with all its logs",
         event "disk lost" "a broker's log directories are gone",
-    /// Its machine lost power.
+    /// The node's machine lost power.
     206 PowerLost is MILESTONE =>
         trace "lost power",
         page "lost power, and all that was only in its memory",
         event "power lost" "the machine of a broker or a controller loses power",
-    /// Broker: the records from `to` on were only in the page cache when the power failed.
+    /// Broker: lost the records from offset `to` on, which were only in the page cache when the power failed.
     216 UnflushedLost { partition: PartitionId, to: Offset, records: u32 } is MILESTONE =>
         trace "lost {records} of {partition} that were not on the disk: ends at {to}",
         page "lost {records} of {partition} that were not on the disk yet: its log now ends at {to}",

@@ -13,7 +13,7 @@ macro_rules! queues { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         event "record acquired" "a member of a share group gets records" if share.step == ShareStep::Acquired,
         event "record released" "records of a share group come back"
             if matches!(share.step, ShareStep::Released | ShareStep::LockExpired | ShareStep::SessionEnded),
-    /// Share consumer: the application processed a record. `group` is the number of the run's share group, from 0.
+    /// Share consumer: the application processed a record. `group` is the index of the share group in the run.
     96 ShareProcessed {
         group: u8, partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, delivery_count: u16,
     } =>
@@ -27,7 +27,7 @@ macro_rules! queues { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         trace "failed on {partition}@{offset} {subject}#{sequence}, delivery {delivery_count}: {exception}",
         page "could not process record {sequence} about {subject}, offset {offset} of {partition}, delivery \
               {delivery_count}: {exception}",
-    /// Coordinator: a share group has other members, or other partitions.
+    /// Coordinator: the members or the partitions of a share group changed.
     95 ShareGroupChanged { epoch: u32, members: u32 } =>
         trace "share group epoch {epoch}, {members} members",
         page "set the share group to epoch {epoch}, {members:member}: each learns its partitions by heartbeat",
@@ -44,7 +44,7 @@ macro_rules! queues { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         event "message deleted" "a worker has acknowledged a message, and it is gone" if work.step == WorkStep::Deleted,
         event "message reappeared" "a message was not acknowledged in time, and waits again"
             if work.step == WorkStep::Reappeared,
-    /// Worker: the process runs.
+    /// Worker of the work queue: its process started.
     93 WorkerStarted =>
         trace "started",
         page "started, and asks the work queue for a message",

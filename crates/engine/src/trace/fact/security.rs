@@ -1,7 +1,7 @@
 //! The facts of security.
 
 macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
-    /// Broker: it has refused a client. `why` is the line in its log.
+    /// Broker: a client failed to authenticate. `why` is the message in the broker's log.
     130 ClientRefused { client: NodeId, why: &'static str } =>
         trace "refuses {client}: {why}",
         page "refused {client}: {why}",
@@ -12,8 +12,8 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
         trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
         page "refused {client}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
         event "denied" "a broker refuses a request, because no ACL authorizes its user",
-    /// Client: its application gets an exception, because no ACL authorizes its user. `permission` is the one to add.
-    /// With `fails_send`, `send()` has not taken a record. A failed batch has a `RecordsFailed`, too.
+    /// Client: its application gets an exception, because no ACL authorizes its user. `permission` is the missing
+    /// permission. If `fails_send`, `send()` rejected the record. A failed batch also causes a `RecordsFailed`.
     251 NotAuthorized { error: ErrorCode, permission: Permission, fails_send: bool } =>
         trace "throws {error}: {user} has no {operation} on {resource_type} {resource}",
         page "got the error {error}: the user {user} is not authorized to {operation} the {resource_type} {resource}",

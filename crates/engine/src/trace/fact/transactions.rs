@@ -16,19 +16,19 @@ macro_rules! transactions { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         event "commit decided" "the coordinator has stored its decision to commit" if state == TransactionState::PrepareCommit,
         event "transaction committed" "all markers of a commit are written" if state == TransactionState::CompleteCommit,
         event "transaction aborted" "all markers of an abort are written" if state == TransactionState::CompleteAbort,
-    /// Transaction coordinator: it aborts an open transaction with the next epoch.
+    /// Transaction coordinator: aborts an open transaction, and fences its producer by bumping the epoch.
     119 ProducerFenced { producer_id: ProducerId, epoch: ProducerEpoch, why: FenceProducerWhy } is MILESTONE =>
         trace "fences pid {producer_id} epoch {epoch}: {why}",
         page "aborts the open transaction of producer id {producer_id}, and fences its epoch {epoch}: {why}",
         settings &["transaction.timeout.ms", "restart.transactional.id"],
         mark Symptom "transaction aborted",
         event "producer fenced" "the coordinator aborts a transaction and fences its producer",
-    /// Transaction coordinator: it has forgotten an id.
+    /// Transaction coordinator: an unused `transactional.id` expired.
     120 TransactionalIdExpired { producer_id: ProducerId } is MILESTONE =>
         trace "transactional id of pid {producer_id} expired",
         page "forgot the transactional id of producer id {producer_id}, which was not used for long",
         settings &["transactional.id.expiration.ms"],
-    /// Broker as leader: it appended a marker.
+    /// Broker as leader: appended a commit or abort marker.
     121 MarkerWritten { partition: PartitionId, offset: Offset, producer_id: ProducerId, commit: bool } =>
         trace if commit { "append {partition}@{offset} COMMIT of pid {producer_id}" } else { "append {partition}@{offset} ABORT of pid {producer_id}" },
         page if commit {
@@ -46,19 +46,20 @@ macro_rules! transactions { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         trace "{call}() returned",
         page "returned from {call}()",
         event "commit returned" "commitTransaction() returns to the application" if call == "commitTransaction",
-    /// Producer: a call has thrown.
+    /// Producer: a call threw an exception.
     124 CallThrew { call: &'static str, exception: &'static str } is MILESTONE =>
         trace "{call}() threw {exception}",
         page "threw {exception} in {call}()",
         mark Symptom "{call}() throws",
         event "call threw" "a call of a producer with transactions throws",
-    /// Consumer: a committed offset is not settled yet.
+    /// Consumer: the committed offset of a partition is unstable, because an open transaction has a pending offset for
+    /// it.
     125 OffsetUnstable { partition: PartitionId } =>
         trace "offset of {partition} is unstable",
         page "cannot start in {partition}: an open transaction has an offset for it",
         settings &["transaction.timeout.ms", "restart.transactional.id"],
         event "offset unstable" "a consumer waits, because an open transaction has an offset for its partition",
-    /// Consumer: the process is killed between two calls, as a person has asked.
+    /// Consumer: the process was killed right after `call` returned, by an injected fault.
     126 KilledAfter { call: &'static str } is MILESTONE =>
         trace "is killed after {call}",
         page "was killed just after its step {call}",

@@ -1,4 +1,4 @@
-//! The facts of records on their way into a partition.
+//! Facts about the write path, from `send()` to the partition's log.
 
 macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
     /// Producer: the application called `send()`, and the record is in the accumulator. `sequence` counts the records
@@ -54,15 +54,15 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "moved the high watermark of {partition} to {to}: records below it are committed",
         settings &["min.insync.replicas"],
         event "high watermark moved" "more records are committed",
-    /// Broker: an `acks=all` produce request waits for the followers, until the high watermark is `until`. `partition`
-    /// is the first that it waits for.
+    /// Broker: an `acks=all` produce request waits for the followers, until the high watermark reaches `until`.
+    /// `partition` is the first partition that it waits for.
     43 ProduceParked { partition: PartitionId, until: Offset } =>
         trace "park produce until high watermark {partition} is {until}",
         page "holds back its acks=all answer for {partition} until the high watermark is {until}",
         settings &["acks", "request.timeout.ms"],
         event "leader waits" "an `acks=all` write waits for the followers",
-    /// Producer: the leader acknowledged a batch, as far as `acks` asks. `base_offset` is 0 under `acks=0`, where the
-    /// producer does not learn it; `ordinal` is [`crate::log::Batch::ordinal`].
+    /// Producer: a batch is acknowledged at the configured `acks` level. `base_offset` is 0 with `acks=0`, where the
+    /// producer does not learn it. `ordinal` is [`crate::log::Batch::ordinal`].
     49 BatchAcknowledged { partition: PartitionId, base_offset: Offset, records: u32, ordinal: u32 } =>
         trace "acknowledged {partition}@{base_offset} {records}",
         page "treats {records} in {partition} as acknowledged, from offset {base_offset}",
@@ -74,7 +74,8 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "refused records for {partition}: {error}",
         settings settings_of(error, &["retries", "retry.backoff.ms"]),
         event "write refused" "the leader refuses a batch",
-    /// Producer: a batch goes back to the front of its queue. `attempt` is the number of the next attempt.
+    /// Producer: re-enqueued a batch at the front of its queue for a retry. `attempt` is the number of the next
+    /// attempt.
     50 BatchRetried { partition: PartitionId, error: ErrorCode, records: u32, ordinal: u32, attempt: u32 } is MILESTONE =>
         trace "retry {partition} {records} {error}, attempt {attempt}",
         page "sends {records} to {partition} again, attempt {attempt}: {error}",
@@ -88,14 +89,14 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         settings &["enable.idempotence", "max.in.flight.requests.per.connection"],
         mark Stable "duplicate dropped",
         event "repeat dropped" "the leader has the batch already, and stores nothing",
-    /// Producer: the application learns that records were not sent.
+    /// Producer: gave up on records, and reported the error to the application.
     52 RecordsFailed { partition: PartitionId, error: ErrorCode, records: u32, ordinal: u32 } is MILESTONE =>
         trace "failed {partition} {records} {error}",
         page "gave up on {records} for {partition}, and told the application: {error}",
         settings settings_of(error, &["retries", "delivery.timeout.ms"]),
         mark Symptom "records failed",
         event "send failed" "the application is told that records were not sent",
-    /// Producer: `send()` blocks: no metadata, or no memory.
+    /// Producer: `send()` blocks, waiting for metadata or buffer memory.
     46 SendBlocked is MILESTONE =>
         trace "send() blocks",
         page "waits in send(): no metadata or no memory",
@@ -107,13 +108,14 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         page "gave up in send(): TimeoutException",
         settings &["max.block.ms", "buffer.memory"],
         event "send timed out" "send() has blocked for `max.block.ms`",
-    /// Producer: the application exceeds its own limit for a subject: records about it wait at the source.
+    /// Producer: the application exceeds its own rate limit for a subject, so it queues that subject's records before
+    /// `send()`.
     70 SourceQueued { subject: KeyId } is MILESTONE =>
         trace "holds records about {subject} at the source",
         page "holds back records about {subject}: they exceed send.limit",
         settings &["send.limit"],
         event "waits at the source" "a record waits in front of send()",
-    /// Producer: the queue at the source is full, and the record is dropped.
+    /// Producer: dropped a record, because the application's queue before `send()` is full.
     71 SourceDropped { subject: KeyId, sequence: u32 } =>
         trace "the source is full: drops {subject}#{sequence}",
         page "dropped record {sequence} about {subject}: the queue at the source is full",
@@ -133,17 +135,17 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
     39 RequestHeld { from: NodeId, api: Api } =>
         trace "holds {api} of {from} behind its request before",
         page "delays a {api} request of {from}: an earlier one is not answered yet",
-    /// Producer: the next records without a key go to another partition.
+    /// Producer: the sticky partition changed, so the next records without a key go to `partition`.
     55 StickyPartitionChanged { partition: PartitionId } =>
         trace "sticks to {partition} from now on",
         page "now sends records without a key to {partition}",
         event "other partition" "records without a key go to another partition",
-    /// Producer: has an id, and numbers its batches from now on (KIP-98).
+    /// Producer: got a producer id, and gives its batches sequence numbers from now on (KIP-98).
     53 ProducerIdAssigned { producer_id: ProducerId, epoch: ProducerEpoch } =>
         trace "has producer id {producer_id} epoch {epoch}",
         page "got producer id {producer_id}, epoch {epoch}, and now numbers its batches",
         settings &["enable.idempotence", "max.in.flight.requests.per.connection"],
-    /// Producer: has a gap in its sequence numbers, and counts from 0 again in a new epoch (KIP-360).
+    /// Producer: bumped its epoch after a gap in its sequence numbers, which restart at 0 (KIP-360).
     54 ProducerEpochBumped { epoch: ProducerEpoch } is MILESTONE =>
         trace "continues with producer epoch {epoch}",
         page "has a gap in its sequence numbers, and counts from 0 again, in epoch {epoch}",

@@ -7,12 +7,12 @@ use super::{Event, Fact, GroupStateName};
 use crate::base::{EventId, KeyId, Micros, NodeId, PartitionId};
 use std::collections::VecDeque;
 
-/// A time in which a consumer owned a partition.
+/// A time span in which a consumer owned a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct OwnershipSpan {
     /// Number of the consumer.
     pub consumer: u8,
-    /// The owned partition.
     pub partition: PartitionId,
     /// The generation in which the partition was assigned.
     pub generation: u32,
@@ -20,7 +20,7 @@ pub struct OwnershipSpan {
     pub from_us: Micros,
     /// End of the ownership; equal to `from_us` while it lasts.
     pub until_us: Micros,
-    /// Reason for the end.
+    /// Why the ownership ended; `Open` while it lasts.
     pub end: SpanEnd,
 }
 
@@ -29,7 +29,7 @@ pub struct OwnershipSpan {
 pub enum SpanEnd {
     /// The consumer still owns the partition.
     Open,
-    /// Given up in a rebalance (`onPartitionsRevoked`).
+    /// The consumer gave the partition up in a rebalance (`onPartitionsRevoked`).
     Revoked,
     /// The group removed the member (`onPartitionsLost`), which may not have noticed yet.
     Lost,
@@ -39,12 +39,12 @@ pub enum SpanEnd {
     Closed,
 }
 
-/// A time in which a member had one activity.
+/// A time span in which a group member had one activity, such as working or waiting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Spell {
     /// Number of the consumer.
     pub consumer: u8,
-    /// The activity.
     pub does: MemberDoes,
     /// Start of the activity.
     pub from_us: Micros,
@@ -55,9 +55,9 @@ pub struct Spell {
 /// The activity of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MemberDoes {
-    /// The process does not run.
+    /// The member's process is not running.
     Gone,
-    /// The member owns no partition, because the group rebalances, or because the member has not joined yet.
+    /// The member owns no partition, because the group is rebalancing or the member has not joined yet.
     Waiting,
     /// The member owns partitions.
     Working,
@@ -69,7 +69,7 @@ pub enum MemberDoes {
     Stalled,
 }
 
-/// A rebalance of the group, from its coordinator.
+/// A rebalance of a group, as its coordinator saw it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rebalance {
     /// The event that caused the rebalance.
@@ -111,7 +111,8 @@ struct Ownership {
     free_us: Micros,
 }
 
-/// The history of a group. The numbers of spans, spells and rebalances are bounded: the oldest are dropped.
+/// The history of a consumer group: partition ownership, member activity and rebalances. Each list is bounded, and
+/// drops its oldest entries.
 #[derive(Debug, Clone)]
 pub struct GroupHistory {
     /// The group's `group.id`.
@@ -132,7 +133,7 @@ pub struct GroupHistory {
 }
 
 impl GroupHistory {
-    /// Highest number of finished spans, and of finished spells, that are kept.
+    /// Maximum number of finished ownership spans to keep, and also of finished activity spans.
     pub(crate) const MAX_SPANS: usize = 4_096;
     /// Highest number of rebalances that are kept.
     pub(crate) const MAX_REBALANCES: usize = 512;
@@ -153,7 +154,7 @@ impl GroupHistory {
         }
     }
 
-    /// The ownerships: first the finished ones in the order of their ends, then the current ones.
+    /// Returns the ownership spans: first the finished ones, ordered by end time, then the open ones.
     pub fn spans(&self) -> impl Iterator<Item = &OwnershipSpan> {
         self.spans.iter().chain(&self.open)
     }
@@ -191,7 +192,7 @@ impl GroupHistory {
         self.rebalances.back().is_some_and(|last| last.until_us.is_none())
     }
 
-    /// Total time until `now` in which the partition had no owner, since it had its first one.
+    /// Returns the total time for which the partition had no owner, from its first assignment until `now`.
     #[must_use]
     pub fn unowned_us(&self, partition: PartitionId, now: Micros) -> Micros {
         let known = self.partitions.iter().find(|known| known.partition == partition);
@@ -342,7 +343,7 @@ impl GroupHistory {
         self.look(index, now);
     }
 
-    /// Starts a new spell if the member's activity has changed.
+    /// Starts a new activity span if the member's activity has changed.
     fn look(&mut self, index: usize, now: Micros) {
         let member = &mut self.members[index];
         let does = member.activity();

@@ -4,19 +4,19 @@
 use super::{GroupHistory, MemberDoes, Rebalance, Spell};
 use crate::base::Micros;
 
-/// Number of members that stopped in a rebalance, and the longest stop.
+/// The stop-the-world cost of a rebalance: how many members stopped working, and the longest stop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Stops {
     /// Members that had partitions when the rebalance began.
     pub had_work: u32,
-    /// Members of `had_work` that stopped.
+    /// Members that had partitions, and gave up all of them to wait for new ones.
     pub stopped: u32,
     /// Duration of the longest stop, so far.
     pub longest_us: Micros,
 }
 
 impl GroupHistory {
-    /// The stops during a rebalance, until `now`.
+    /// Returns how many members stopped working in `rebalance`, and the longest stop up to `now`.
     #[must_use]
     pub fn stops_of(&self, rebalance: &Rebalance, now: Micros) -> Stops {
         let until = rebalance.until_us.unwrap_or(now);
@@ -35,7 +35,8 @@ impl GroupHistory {
         stops
     }
 
-    /// Total duration of all stops of all members, as far as the history is kept.
+    /// Returns the total time for which members stopped working to wait for new partitions, as far back as the history
+    /// reaches.
     #[must_use]
     pub fn stopped_us(&self, now: Micros) -> Micros {
         let mut sum = 0;
@@ -47,9 +48,10 @@ impl GroupHistory {
         sum
     }
 
-    /// Calls `visit` with each spell and whether it is a stop. The spells of a member are in order.
+    /// Calls `visit` with each activity span and whether it is a stop, that is, a wait directly after working. The
+    /// spans of a member are visited in order.
     fn for_each_spell(&self, now: Micros, mut visit: impl FnMut(&Spell, bool)) {
-        // By consumer: the end of its last working spell.
+        // For each consumer, the end of its previous span, if it was working then.
         let mut worked = [None; 256];
         let present = self.present_spells().map(|spell| Spell { until_us: now, ..spell });
         for spell in self.past_spells().copied().chain(present) {

@@ -1,18 +1,20 @@
-//! The records of a topic that the ledger cannot follow by their ordinals.
+//! The records of a topic that the ledger cannot track by ordinal.
 //!
-//! An application or a system begins its ordinals again after a restart, and sends old records as new ones. A copy in
-//! another region has other ordinals, too. So these records count by their identity.
+//! After a restart, an application or a system around Kafka starts its ordinals over, and sends old records as new
+//! ones. A mirrored record in another region has a different ordinal, too. So these records are tracked by their
+//! identity: subject and sequence number.
 
 use crate::base::RecordSet;
 
-/// Sets of the records of one topic.
+/// Sets of records of one topic, identified by subject and sequence number.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Identities {
-    /// By partition: the records that were acknowledged to applications and systems.
+    /// For each partition, the records that were acknowledged to consumers' applications and to the systems around
+    /// Kafka.
     pub(crate) acknowledged: Vec<RecordSet>,
-    /// Their records that retention, compaction or DeleteRecords has removed from a replica.
+    /// The records of applications and systems that retention, compaction or DeleteRecords has removed from a replica.
     pub(crate) expired: RecordSet,
-    /// Only for the topic that MirrorMaker copies: the records that retention or DeleteRecords has removed from a
-    /// replica, without aborted ones.
+    /// The records that retention or DeleteRecords has removed from a replica, except aborted ones. Tracked only for
+    /// the topic that MirrorMaker replicates.
     pub(crate) deleted: RecordSet,
 }

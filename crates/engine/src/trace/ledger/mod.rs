@@ -1,8 +1,8 @@
-//! The ledger: the outcome of each record that an application sent.
+//! The ledger: an audit of the outcome of each record that an application sent.
 //!
-//! A record is identified by its producer, its partition, and its ordinal: its sequence number, from 0, among the
-//! records of this producer for this partition. The ledger takes acknowledgements and errors from the events. `sim::ledger`
-//! compares them with the logs.
+//! A record is identified by its producer, its partition, and its ordinal: its index among the records of this producer
+//! for this partition. The ledger takes acknowledgements and errors from the events. `sim::ledger` compares them with
+//! the logs.
 
 mod identities;
 mod outcome;
@@ -15,28 +15,28 @@ use crate::base::{Chunked, EventId, Intervals, KeyId, LeaderEpoch, Micros, NodeI
 use std::iter::Sum;
 use std::ops::Range;
 
-/// A column of the ledger.
+/// A category in which the ledger counts records, such as acknowledged or lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LedgerColumn {
     /// Records that `send()` accepted.
     Sent,
-    /// Records that were acknowledged to the application, as far as `acks` tells.
+    /// Records that were acknowledged to the application, at the configured `acks` level.
     Acknowledged,
     /// Records for which the application got an error. They may be stored nevertheless. Records that `send()` itself
     /// refused are in no column, because they were never sent.
     Refused,
     /// Records that the producer sent again.
     Retried,
-    /// Records that are more than once in the leader's log.
+    /// Records that are duplicated in the leader's log.
     StoredTwice,
-    /// Acknowledged records that are not in the leader's log any more.
+    /// Acknowledged records that are no longer in the leader's log.
     ///
-    /// They count from the election of a leader that does not have them. While there is no leader, the log of the most
-    /// advanced replica counts.
+    /// A record counts as lost once a leader without it is elected. While there is no leader, the log of the most
+    /// advanced replica is used.
     Lost,
 }
 
-/// Number of records in each column. A record counts once per column, and can be in several columns.
+/// Number of records in each column of the ledger. A record counts once per column, and can be in several columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct LedgerMetrics {
     /// See [`LedgerColumn::Sent`].
@@ -47,12 +47,13 @@ pub struct LedgerMetrics {
     pub retried: u64,
     /// The records that are refused, lost or stored twice.
     pub outcomes: OutcomeCounts,
-    /// The part of the lost ones that applications and systems have written. These are not among the sent ones.
+    /// Lost records that consumers' applications or the systems around Kafka had written. These are not included in
+    /// `sent`.
     pub lost_relayed: u64,
 }
 
 impl LedgerMetrics {
-    /// The part of the lost records that the topic's own producers have written.
+    /// Returns how many of the lost records the topic's own producers had written.
     #[must_use]
     pub fn lost_of_producers(&self) -> u64 {
         self.outcomes.lost - self.lost_relayed
@@ -71,16 +72,15 @@ impl Sum for LedgerMetrics {
     }
 }
 
-/// A record in a column of the ledger.
+/// One record, as listed in a column of the ledger.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct LedgerLine {
-    /// The producer that sent the record.
     pub producer: NodeId,
     /// Index of the partition.
     pub partition: u16,
-    /// The record's key.
     pub key: Option<KeyId>,
-    /// The subject of the record.
+    /// The subject of the record: the entity that it is about.
     pub subject: KeyId,
     /// Sequence number within the subject, from 1.
     pub sequence: u32,
@@ -99,7 +99,7 @@ pub struct SlowestAck {
     pub partition: u16,
     /// Time of `send()`.
     pub sent_us: Micros,
-    /// Time of the acknowledgement, as far as `acks` tells.
+    /// Time of the acknowledgement, at the configured `acks` level.
     pub acknowledged_us: Micros,
 }
 
@@ -111,13 +111,13 @@ impl SlowestAck {
     }
 }
 
-/// The records that applications sent, and their acknowledgements and errors.
+/// An audit of the records that applications sent, with their acknowledgements and errors.
 ///
-/// For all records, stores only the ranges of ordinals with the same outcome, which are few. In addition, stores a line
-/// per record and an entry per batch, up to [`Ledger::LINES`] of each. The metrics cover all records.
+/// For all records, stores only the few ranges of ordinals that share an outcome, so the metrics cover all records. In
+/// addition, stores the details of each record and each batch result, up to [`Ledger::LINES`] of each.
 #[derive(Debug, Clone, Default)]
 pub struct Ledger {
-    /// By producer, then by partition.
+    /// The outcomes of the records, indexed by producer and then by partition.
     lanes: Vec<Vec<Lane>>,
     lines: Chunked<SentLine>,
     acknowledged: Chunked<ProduceResult>,
@@ -127,20 +127,20 @@ pub struct Ledger {
     slowest_ack: Option<SlowestAck>,
 }
 
-/// The records of one producer for one partition, by ordinal.
+/// The outcomes of the records that one producer sent to one partition, as ranges of ordinals.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Lane {
     pub(crate) sent: u32,
     pub(crate) acknowledged: Intervals,
     pub(crate) refused: Intervals,
     pub(crate) retried: Intervals,
-    /// Removed by retention, compaction or DeleteRecords.
+    /// The ordinals of the records that retention, compaction or DeleteRecords has removed.
     pub(crate) expired: Intervals,
-    /// By ordinal: the index of the record's line, as far as there are lines.
+    /// For each ordinal, the index of the record's details in `Ledger::lines`. Records past the limit have no entry.
     lines: Chunked<u32>,
 }
 
-/// A record at the time of `send()`.
+/// The details of a record at the time of `send()`.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct SentLine {
     pub(crate) producer: NodeId,
@@ -153,7 +153,7 @@ pub(crate) struct SentLine {
     pub(crate) event: EventId,
 }
 
-/// An acknowledgement or an error for some records.
+/// An acknowledgement, an error or a retry for a range of records.
 #[derive(Debug, Clone)]
 pub(crate) struct ProduceResult {
     pub(crate) producer: NodeId,
@@ -271,7 +271,8 @@ impl Ledger {
         }
     }
 
-    /// The records of a producer for a partition.
+    /// Returns the outcomes of the records that `producer` sent to `partition`, or `None` if the ledger has no entry
+    /// for them.
     pub(crate) fn lane(&self, producer: NodeId, partition: u16) -> Option<&Lane> {
         let NodeId::Producer(number) = producer else {
             return None;
@@ -287,7 +288,7 @@ impl Ledger {
         }
     }
 
-    /// All lanes, with their producers and partitions.
+    /// Returns the record outcomes of each pair of a producer and a partition.
     pub(crate) fn lanes(&self) -> impl Iterator<Item = (NodeId, u16, &Lane)> {
         self.lanes.iter().zip(1u8..).flat_map(|(lanes, number)| {
             lanes
@@ -313,18 +314,19 @@ impl Ledger {
         self.slowest_ack
     }
 
-    /// The records that can be listed, in the order in which they were sent.
+    /// Returns the details of the first `Ledger::LINES` records, in the order in which they were sent.
     pub(crate) fn lines(&self) -> impl Iterator<Item = &SentLine> {
         self.lines.iter()
     }
 
-    /// The line of a record, if it can be listed.
+    /// Returns the details of a record, or `None` if it is not among the first `Ledger::LINES` records.
     pub(crate) fn line(&self, producer: NodeId, partition: u16, ordinal: u32) -> Option<&SentLine> {
         let place = *self.lane(producer, partition)?.lines.get(ordinal as usize)?;
         self.lines.get(place as usize)
     }
 
-    /// The entries that put records into a column, in order.
+    /// Returns the produce results that put records into `column`, oldest first. Empty for `Sent`, `StoredTwice` and
+    /// `Lost`.
     pub(crate) fn told(&self, column: LedgerColumn) -> impl Iterator<Item = &ProduceResult> {
         let told = match column {
             LedgerColumn::Acknowledged => Some(&self.acknowledged),

@@ -1,22 +1,22 @@
-//! What can become of a record: one type of result, and one table of words, for lessons, challenges and real clients.
+//! The delivery outcomes of records. Lessons, challenges and real clients share this result type and its labels.
 
 use serde::{Deserialize, Serialize};
 use std::iter::Sum;
 use std::ops::{AddAssign, Index};
 
-/// A way in which a record does not arrive once. A record can have several.
+/// A way in which a record is not delivered exactly once. A record can have several of these outcomes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DeliveryOutcome {
-    /// The record's application got an error. After a timeout it may be stored nevertheless.
+    /// The application got an error for the record. After a timeout the record may be stored nevertheless.
     Refused,
     /// The record is in a dead-letter topic, and was not sent back.
     InDeadLetters,
-    /// The record was acknowledged, and is not in the leader's log. While there is no leader, the most advanced replica
-    /// counts. What retention, compaction or an administrator has removed is not lost.
+    /// The record was acknowledged, but is not in the leader's log. While there is no leader, the most advanced replica
+    /// is used. Records that retention, compaction or an administrator has removed do not count as lost.
     Lost,
-    /// The record is more than once in the leader's log.
+    /// The record is duplicated in the leader's log.
     StoredTwice,
-    /// A group has processed it once more.
+    /// A group has processed the record more than once.
     ProcessedTwice,
 }
 
@@ -27,7 +27,7 @@ impl DeliveryOutcome {
         self.row().0
     }
 
-    /// What it means, in a few words that stand beside its name.
+    /// A short explanation of the outcome, shown next to its label.
     #[must_use]
     pub const fn about(self) -> &'static str {
         self.row().1
@@ -44,16 +44,18 @@ impl DeliveryOutcome {
     }
 }
 
-/// How a record of a real client repeats an earlier one of its topic. A record counts in one way, the first that fits.
+/// A kind of duplicate: how a record of a real client repeats an earlier record of its topic. A record counts only as
+/// the first kind that matches.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repeat {
-    /// The record's client got an error or no answer for the earlier one, and has sent it again:
+    /// The client got an error or no response for the earlier record, and sent it again:
     /// [`DeliveryOutcome::StoredTwice`].
     Retry,
-    /// The record has the same key, value, headers and timestamp. MirrorMaker does that after a restart, and so does a
-    /// test that writes one value twice in a millisecond.
+    /// The record has the same key, value, headers and timestamp as an earlier one. MirrorMaker causes this after a
+    /// restart, and so does a test that writes one value twice in a millisecond.
     SameTimestamp,
-    /// The record has the same key, value and headers. Connect does that after a restart, and so does a heartbeat.
+    /// The record has the same key, value and headers as an earlier one, but a new timestamp. Connect causes this after
+    /// a restart, and so do heartbeat records.
     NewTimestamp,
 }
 
@@ -64,7 +66,7 @@ impl Repeat {
         self.row().0
     }
 
-    /// What it counts, in a few words that stand beside its name.
+    /// A short explanation of this kind of duplicate, shown next to its label.
     #[must_use]
     pub const fn about(self) -> &'static str {
         self.row().1
@@ -82,10 +84,10 @@ impl Repeat {
     }
 }
 
-/// Number of records with each [`DeliveryOutcome`]. What a bookkeeper cannot know is 0: no broker knows what is
-/// processed.
+/// Number of records with each [`DeliveryOutcome`]. An outcome that cannot be observed is 0: for example, a broker does
+/// not know what is processed.
 ///
-/// Its keys in JSON are those of `partitura run --json`.
+/// The JSON keys are those of `partitura run --json`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)] // See `DeliveryOutcome`.
 pub struct OutcomeCounts {
@@ -93,7 +95,7 @@ pub struct OutcomeCounts {
     pub dead_letters: u64,
     pub lost: u64,
     pub stored_twice: u64,
-    /// Each repeat counts.
+    /// The number of times that a record was processed again. Each repetition counts.
     #[serde(rename = "processed_again")]
     pub processed_twice: u64,
 }

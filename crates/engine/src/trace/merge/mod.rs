@@ -12,50 +12,52 @@ use crate::base::{KeyId, Micros, NodeId, PartitionId, grown};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
-/// Highest number of held records. At the limit, the merge step gives up the records that are missing before the first
-/// held one of the subject.
+/// Maximum number of held records. Above it, the merge step stops waiting for the missing records before the first held
+/// record of the subject.
 const MAX_HELD: u64 = 200_000;
 
-/// Metrics of the merge step.
+/// Metrics of the merge step, which buffers consumed records to put them back in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct MergeMetrics {
-    /// Records that it holds now.
+    /// Records that the merge step holds now.
     pub held: u64,
     /// Highest number of records held at the same time.
     pub most_held: u64,
-    /// Records that it released, in order or not.
+    /// Records that the merge step released, in order or not.
     pub released: u64,
-    /// Longest time for which it held a record that it has released.
+    /// The longest time for which a released record was held.
     pub longest_delay_us: Micros,
-    /// Total time for which it held the released records.
+    /// The total time for which the released records were held.
     pub delay_sum_us: Micros,
-    /// Missing records that it gave up.
+    /// Missing records that the merge step stopped waiting for.
     pub given_up: u64,
-    /// Records that arrived after they were given up, and so were released after later ones.
+    /// Records that arrived after the merge step had stopped waiting for them, and so were released after later ones.
     pub out_of_order: u64,
-    /// Duplicate records, which it dropped.
+    /// Duplicate records, which the merge step dropped.
     pub duplicates: u64,
 }
 
-/// The merge step.
+/// The merge step: a reorder buffer after the consumers, which releases the records of each subject in sequence.
 #[derive(Debug, Clone)]
 pub(super) struct Merge {
     timeout_us: Micros,
-    /// By subject.
+    /// The reorder buffer of each subject.
     lines: Vec<Line>,
-    /// By producer, then by partition.
+    /// The records in flight, indexed by producer and then by partition.
     lanes: Vec<Vec<Lane>>,
-    /// When to give up the records that are missing before a held one. Some of these records have been released since.
+    /// For each held record, the deadline for the missing records before it, with its subject and sequence number.
+    /// Entries of records that were released since are stale.
     deadlines: VecDeque<(Micros, KeyId, u32)>,
     metrics: MergeMetrics,
 }
 
-/// The records about one subject.
+/// The reorder buffer of one subject.
 #[derive(Debug, Clone, Default)]
 struct Line {
     /// All records up to this sequence number are released or given up.
     done: u32,
-    /// Later records, with the time since when they are held; `None` for one that will never arrive.
+    /// The records after `done` by sequence number, each with the time since when it is held, or `None` if it will
+    /// never arrive.
     above: BTreeMap<u32, Option<Micros>>,
     /// Records that were given up and have not arrived since.
     given_up: BTreeSet<u32>,
@@ -142,7 +144,7 @@ impl Merge {
         lane.map_or_else(Vec::new, |lane| lane.settle(ordinal..ordinal.saturating_add(records)))
     }
 
-    /// Handles a record from a consumer.
+    /// Handles a record that a consumer has processed: releases it, holds it, or drops it as a duplicate.
     fn comes(&mut self, subject: KeyId, sequence: u32, now: Micros) {
         let line = grown(&mut self.lines, subject.index());
         if sequence <= line.done {
@@ -179,7 +181,7 @@ impl Merge {
         }
     }
 
-    /// Releases the next record, and those that directly follow it.
+    /// Releases the held records of `subject` up to the next gap, and skips those that will never arrive.
     fn let_go(&mut self, subject: KeyId, now: Micros) {
         let line = grown(&mut self.lines, subject.index());
         while let Some(next) = line.above.first_entry()
@@ -197,7 +199,7 @@ impl Merge {
         }
     }
 
-    /// Gives up all records that are missing before a sequence number.
+    /// Stops waiting for all missing records before `sequence`.
     fn give_up_before(&mut self, subject: KeyId, sequence: u32, now: Micros) {
         let line = grown(&mut self.lines, subject.index());
         for missing in line.done + 1..sequence {
@@ -214,7 +216,7 @@ impl Merge {
         }
     }
 
-    /// Gives up missing records whose timeout has passed.
+    /// Stops waiting for the missing records whose timeout has expired.
     pub(super) fn advance(&mut self, now: Micros) {
         while let Some((due, subject, sequence)) = self.deadlines.front().copied()
             && due <= now
@@ -237,8 +239,8 @@ impl Merge {
         later.metrics
     }
 
-    /// Up to which sequence number all records about a subject are released or given up, and how many of the given-up
-    /// ones have not arrived since.
+    /// Returns the sequence number up to which all records of `subject` are released or given up, and the number of
+    /// given-up records that have not arrived since.
     pub(super) fn done_about(&self, subject: KeyId) -> (u32, u64) {
         let line = self.lines.get(subject.index());
         line.map_or((0, 0), |line| (line.done, line.given_up.len() as u64))

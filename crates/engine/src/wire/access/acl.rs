@@ -7,7 +7,7 @@ use std::fmt;
 use std::sync::Arc;
 
 table! {
-    /// What a user does with a resource (`AclOperation`). The names are those of `kafka-acls --operation`.
+    /// The operation that an ACL allows or denies (`AclOperation`). The names are those of `kafka-acls --operation`.
     #[derive(PartialOrd, Ord, Hash, Serialize, Deserialize)]
     #[allow(missing_docs)] // Each has Kafka's name.
     pub enum AclOperation {
@@ -43,7 +43,7 @@ table! {
 }
 
 impl ResourceType {
-    /// The option of `kafka-acls` that names such a resource, without its two dashes.
+    /// Returns the `kafka-acls` option for this resource type, without the leading `--`.
     pub fn option(self) -> &'static str {
         match self {
             Self::Topic => "topic",
@@ -55,7 +55,7 @@ impl ResourceType {
         }
     }
 
-    /// The operations on such a resource, without `All` (`AclEntry.supportedOperations`).
+    /// Returns the operations that this resource type supports, without `All` (`AclEntry.supportedOperations`).
     pub fn operations(self) -> &'static [AclOperation] {
         use AclOperation as O;
         match self {
@@ -85,7 +85,7 @@ impl ResourceType {
         }
     }
 
-    /// The error for a request without a permission on such a resource.
+    /// Returns the error code for a failed authorization on this resource type.
     pub fn error(self) -> ErrorCode {
         match self {
             Self::Topic => ErrorCode::TopicAuthorizationFailed,
@@ -97,11 +97,11 @@ impl ResourceType {
 }
 
 table! {
-    /// Which ACLs a name selects, when they are listed or removed (`PatternType`).
+    /// How a resource name is matched against ACLs when they are listed or removed (`PatternType`).
     pub enum PatternType {
         /// Selects the ACLs with exactly that name, whether they are literal or prefixed.
         Any = "ANY",
-        /// All that count for the resource with that name.
+        /// Selects all ACLs that apply to the resource with that name: literal, prefixed and wildcard.
         Match = "MATCH",
         /// Selects the literal ACLs with that name.
         Literal = "LITERAL",
@@ -111,7 +111,8 @@ table! {
 }
 
 impl PatternType {
-    /// Whether the name selects the ACL, whatever its type of resource (`ResourcePatternFilter.matches`).
+    /// Whether a filter with this pattern type and `name` matches the ACL. Ignores the resource type
+    /// (`ResourcePatternFilter.matches`).
     pub fn selects(self, name: &str, acl: &Acl) -> bool {
         match self {
             Self::Match => acl.covers(acl.resource_type, name),
@@ -123,18 +124,18 @@ impl PatternType {
 
 /// One ACL: it allows or denies a principal one operation on resources with a name, or with a prefix.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct Acl {
     /// `User:alice`, or `User:*` for all users.
     pub principal: Arc<str>,
-    /// The kind of its resources.
     pub resource_type: ResourceType,
-    /// The resources' name. `*` is for all, unless it is a prefix.
+    /// The resource name or prefix. `*` matches all resources, unless the ACL is prefixed.
     pub name: Arc<str>,
-    /// Whether it is for all names that begin with `name`.
+    /// Whether the ACL applies to all resources whose names begin with `name`.
     pub is_prefixed: bool,
-    /// What it allows or denies.
+    /// The operation that the ACL allows or denies.
     pub operation: AclOperation,
-    /// Whether it denies. That beats each ACL that allows.
+    /// Whether the ACL denies the operation. A Deny overrides every Allow.
     pub is_deny: bool,
     /// The client's address, a range such as `10.0.0.0/24`, or `*`.
     pub host: Arc<str>,
@@ -143,10 +144,10 @@ pub struct Acl {
 impl Acl {
     /// The name of the one resource of the type `Cluster`.
     pub const CLUSTER: &str = "kafka-cluster";
-    /// The most ACLs of a cluster. A controller refuses further ones.
+    /// The maximum number of ACLs in a cluster. The controller rejects further ones.
     pub const MAX: usize = 2_000;
 
-    /// Allows a user an operation on one resource, from each host.
+    /// Creates an ACL that allows a user an operation on one resource, from any host.
     pub fn allow(user: &str, operation: AclOperation, resource_type: ResourceType, name: &str) -> Self {
         Self {
             principal: format!("User:{user}").into(),
@@ -159,7 +160,7 @@ impl Acl {
         }
     }
 
-    /// Returns this ACL for all resources whose names begin with its name.
+    /// Turns this ACL into a prefixed one, which applies to all resources whose names begin with `name`.
     #[must_use]
     pub fn prefixed(mut self) -> Self {
         self.is_prefixed = true;
@@ -171,7 +172,8 @@ impl Acl {
         self.principal.strip_prefix("User:").unwrap_or(&self.principal)
     }
 
-    /// The command that adds it, for the console and for a real cluster. `$BOOTSTRAP` is the address of a broker.
+    /// Returns the `kafka-acls.sh` command that adds this ACL, in the console or on a real cluster. `$BOOTSTRAP` is the
+    /// address of a broker.
     pub fn command(&self) -> String {
         let kind = if self.is_deny { "deny" } else { "allow" };
         let mut line = format!(
@@ -192,7 +194,7 @@ impl Acl {
         line
     }
 
-    /// Whether it is about that resource.
+    /// Whether this ACL applies to the resource with that type and name.
     pub fn covers(&self, resource_type: ResourceType, name: &str) -> bool {
         self.resource_type == resource_type
             && if self.is_prefixed {
@@ -203,7 +205,7 @@ impl Acl {
     }
 }
 
-/// A text as one word of a shell, in quotes if it needs them.
+/// Returns `text` as one shell word, quoted if necessary.
 fn shell_word(text: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-:/".contains(&byte);
     if !text.is_empty() && text.bytes().all(is_plain) {
@@ -212,7 +214,7 @@ fn shell_word(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-/// Writes the right without its principal and its host: `Read Topic orders`, `Deny Write Topic shop- prefixed`.
+/// Writes the ACL without its principal and its host: `Read Topic orders`, `Deny Write Topic shop- prefixed`.
 impl fmt::Display for Acl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let deny = if self.is_deny { "Deny " } else { "" };

@@ -4,11 +4,12 @@
 use super::{Acl, AclOperation, Need, Permissions, ResourceType};
 use crate::base::ErrorCode;
 
-/// A call of `Admin`, by the kind of its resource. A call that lists things leaves out those that may not be described.
+/// A call of Kafka's `Admin` client, with a variant for each resource type it can act on. A list call omits the
+/// resources that the user may not describe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Each has the name of its method.
 pub enum AdminApi {
-    /// Also `listTopics` and `listOffsets`.
+    /// Stands for `describeTopics`, `listTopics` and `listOffsets`.
     DescribeTopics,
     CreateTopics,
     DeleteTopics,
@@ -17,20 +18,22 @@ pub enum AdminApi {
     DescribeProducers,
     DescribeTopicConfigs,
     AlterTopicConfigs,
-    /// Also the search for a group's coordinator, with which each call about a group begins.
+    /// Stands for describing groups, and for the coordinator lookup with which every call on a group begins.
     DescribeGroups,
-    /// To alter or delete offsets, a user needs [`AdminApi::AlterOffsetsOfTopic`], too.
+    /// Stands for altering a group's offsets. To alter or delete offsets, a user also needs
+    /// [`AdminApi::AlterOffsetsOfTopic`].
     AlterGroupOffsets,
     AlterOffsetsOfTopic,
-    /// Also `deleteConsumerGroupOffsets`.
+    /// Stands for deleting groups, and for `deleteConsumerGroupOffsets`.
     DeleteGroups,
     DescribeGroupConfigs,
     AlterGroupConfigs,
-    /// Also `listTransactions`, and the search for a transaction's coordinator.
+    /// Stands for `describeTransactions`, `listTransactions`, and the lookup of a transaction coordinator.
     DescribeTransactions,
     FenceProducers,
     AbortTransaction,
-    /// Without this permission, `listGroups` has only the groups that the user may describe.
+    /// Stands for listing all groups. Without this permission, `listGroups` returns only the groups that the user may
+    /// describe.
     ListAllGroups,
     DescribeAcls,
     DescribeLogDirs,
@@ -87,7 +90,8 @@ impl AdminApi {
         }
     }
 
-    /// The calls that describe and alter the configs of a resource such as `topics/orders`, and its name.
+    /// Returns the describe call, the alter call and the resource name for the configs of a resource such as
+    /// `topics/orders`. Anything but a topic or a group counts as the cluster, with an empty name.
     pub fn for_configs(resource: &str) -> (Self, Self, &str) {
         match resource.split_once('/') {
             Some(("topics", name)) => (Self::DescribeTopicConfigs, Self::AlterTopicConfigs, name),
@@ -96,14 +100,14 @@ impl AdminApi {
         }
     }
 
-    /// Checks the call on the resource with that name. A call on the cluster ignores the name.
+    /// Checks that the user may make this call on the resource `name`. A call on the cluster ignores the name.
     ///
     /// # Errors
     /// Kafka's error for the missing permission.
     pub fn check(self, user: &Permissions, name: &str) -> Result<(), ErrorCode> {
         let need = self.need(name);
         let is_allowed = match self {
-            // No permission on the cluster stands in here.
+            // Unlike for deleting a topic, `Delete` on the cluster is not enough here.
             Self::DeleteRecords => user.allows(need.operation, need.resource_type, name),
             _ => need.is_met(user),
         };

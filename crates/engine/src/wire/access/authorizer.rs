@@ -19,11 +19,11 @@ pub struct Authorizer<'a> {
     pub allows_everyone: bool,
 }
 
-/// What one principal may do from one address.
+/// The permissions of one principal that connects from one IP address.
 #[derive(Debug, Clone, Copy)]
 pub struct Permissions<'a> {
     authorizer: Authorizer<'a>,
-    /// `User`, as a rule.
+    /// The part of the principal before the colon, usually `User`.
     principal_type: &'a str,
     name: &'a str,
     host: &'a str,
@@ -33,7 +33,7 @@ impl<'a> Authorizer<'a> {
     /// The address of all clients of a run.
     pub const HOST: &'static str = "127.0.0.1";
 
-    /// For a principal such as `User:alice`, whose client has the IP address `host`.
+    /// Returns the permissions of a principal such as `User:alice` that connects from the IP address `host`.
     pub fn of_principal(self, principal: &'a str, host: &'a str) -> Permissions<'a> {
         let (principal_type, name) = principal.split_once(':').unwrap_or(("", principal));
         Permissions {
@@ -44,7 +44,7 @@ impl<'a> Authorizer<'a> {
         }
     }
 
-    /// For a user, whose client has the address [`Authorizer::HOST`].
+    /// Returns the permissions of the user `name` when it connects from [`Authorizer::HOST`].
     pub fn of_user(self, name: &'a str) -> Permissions<'a> {
         Permissions {
             name,
@@ -74,15 +74,16 @@ impl<'a> Permissions<'a> {
                 is_allowed |= !acl.is_deny && (is_about(acl, operation) || implies(acl.operation, operation));
             }
         }
+        // `allow.everyone.if.no.acl.found` only applies if the resource has no ACL at all, for any principal.
         is_allowed || (!is_found && self.authorizer.allows_everyone)
     }
 
-    /// Whether the principal may do what that ACL allows.
+    /// Whether the principal may perform the operation of `permission` on its resource.
     pub fn has(&self, permission: &Acl) -> bool {
         self.allows(permission.operation, permission.resource_type, &permission.name)
     }
 
-    /// The ACLs that allow or deny the principal what `permission` allows.
+    /// Returns the ACLs that allow or deny this principal the operation of `permission` on its resource.
     pub fn deciding(self, permission: &Acl) -> impl Iterator<Item = &'a Acl> {
         self.authorizer.acls.iter().filter(move |acl| {
             acl.covers(permission.resource_type, &permission.name)
@@ -100,7 +101,7 @@ impl<'a> Permissions<'a> {
     /// Whether the operation is allowed on at least one resource of a type (KIP-679,
     /// `Authorizer.authorizeByResourceType`).
     pub fn allows_on_any(&self, operation: AclOperation, resource_type: ResourceType) -> bool {
-        // Kafka asks for this name first, which finds super users and `allow.everyone.if.no.acl.found`.
+        // Kafka checks this resource name first, which covers super users and `allow.everyone.if.no.acl.found`.
         if self.allows(operation, resource_type, "hardcode") {
             return true;
         }
@@ -112,7 +113,7 @@ impl<'a> Permissions<'a> {
             })
         };
         let is_all = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
-        // The Deny of one name leaves the rest of a prefix.
+        // A literal Deny does not cancel a prefixed Allow: the other names with that prefix stay allowed.
         let is_denied = |allow: &Acl| {
             own(true).any(|deny| deny.covers(resource_type, &allow.name) && (deny.is_prefixed || !allow.is_prefixed))
         };
@@ -137,7 +138,7 @@ fn is_about(acl: &Acl, operation: AclOperation) -> bool {
     acl.operation == operation || acl.operation == AclOperation::All
 }
 
-/// Whether an Allow of one operation allows the other, too.
+/// Whether an ACL that allows the operation `allowed` implicitly allows `wanted`, too.
 fn implies(allowed: AclOperation, wanted: AclOperation) -> bool {
     use AclOperation::{Alter, AlterConfigs, Delete, Describe, DescribeConfigs, Read, Write};
     matches!(
@@ -146,7 +147,7 @@ fn implies(allowed: AclOperation, wanted: AclOperation) -> bool {
     )
 }
 
-/// Whether the host of an ACL stands for an address. A host's name stands for none.
+/// Whether the host `pattern` of an ACL matches an IP address. A host name never matches.
 fn has_host(pattern: &str, address: &str) -> bool {
     let is_in_range = || {
         let (first, bits) = pattern.split_once('/')?;

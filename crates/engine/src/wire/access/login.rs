@@ -1,13 +1,14 @@
-//! What a client shows when it connects to a secured listener.
+//! The credentials that a client presents to a secured listener.
 
 use partitura_format::table;
 use std::sync::Arc;
 
 table! {
-    /// The mistake with which the producers of a topic start. It stands for their [`Login`] and their user's ACLs.
+    /// The security misconfiguration, if any, with which the producers of a topic start. It determines their [`Login`]
+    /// and their user's ACLs.
     #[derive(Hash, Default)]
     pub enum Credentials {
-        /// A valid certificate and password, and ACLs for all that they do.
+        /// The producers have a valid certificate and password, and all the ACLs that they need.
         #[default]
         Valid = "valid",
         /// The producers use TLS, but not SASL.
@@ -21,7 +22,7 @@ table! {
     }
 }
 
-/// A client's user, and how it proves that.
+/// The user that a client authenticates as, with its credential.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub struct Login {
@@ -29,28 +30,28 @@ pub struct Login {
     pub proof: Proof,
 }
 
-/// What a client shows for its user.
+/// The credential that a client presents when it authenticates.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Proof {
     /// A password, with SCRAM-SHA-256. The passwords of a run are made up, so nothing hides them.
     Password(Arc<str>),
     /// The client does not use SASL.
     NoPassword,
-    /// TLS fails before the client comes to its password.
+    /// The client's certificate has expired, so TLS fails before SASL begins.
     ExpiredCertificate,
-    /// A real client, or a tool. The gateway or the console has checked who it is.
+    /// The gateway or the console has already authenticated this real client or tool.
     Checked,
 }
 
 impl Login {
     /// The user of a real client that does not authenticate.
     pub const ANONYMOUS: &str = "ANONYMOUS";
-    /// The password that the users of a run have at its start.
+    /// The initial password of all users of a run.
     pub const PASSWORD: &str = "secret";
-    /// The SASL mechanism of simulated clients. A user's password is its config with this name.
+    /// The SASL mechanism of simulated clients. A user's password is stored as a user config with this name.
     pub const MECHANISM: &str = "SCRAM-SHA-256";
 
-    /// A user with a password.
+    /// Creates the login of a user with a password.
     pub fn new(user: &str, password: &str) -> Arc<Self> {
         let (user, proof) = (user.into(), Proof::Password(password.into()));
         Arc::new(Self { user, proof })
@@ -69,7 +70,7 @@ impl Login {
     }
 }
 
-/// Why a client could not authenticate, as far as the broker tells it.
+/// The reason for a failed authentication, as far as the broker reveals it to the client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum AuthenticationFailure {
     /// TLS has failed.
@@ -79,10 +80,10 @@ pub enum AuthenticationFailure {
 }
 
 impl AuthenticationFailure {
-    /// The line in the log of a broker.
+    /// The message that a broker logs for a wrong password.
     pub(crate) const WRONG_PASSWORD: &str = "Authentication failed: invalid credentials";
 
-    /// The exception, as the Java client 4.4.0 threw it.
+    /// Returns the exception that the Java client 4.4.0 throws for this failure.
     pub fn exception(self) -> &'static str {
         match self {
             Self::Certificate => "SslAuthenticationException: Failed to process post-handshake messages",

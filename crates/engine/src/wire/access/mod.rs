@@ -1,4 +1,4 @@
-//! Who may do what: what a client shows when it authenticates, ACLs, and the permissions that each request needs.
+//! Authentication and authorization: the credentials of clients, ACLs, and the permissions that each request needs.
 
 mod acl;
 mod admin_api;

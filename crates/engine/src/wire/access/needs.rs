@@ -14,12 +14,13 @@ pub(crate) struct Need<'r> {
 }
 
 impl Need<'_> {
-    /// Whether a user has the permission, or one that stands in for it.
+    /// Whether the user has this permission, or one that Kafka accepts instead, such as `Create` on the cluster for
+    /// `Create` on a topic.
     pub(crate) fn is_met(self, user: &Permissions) -> bool {
         user.allows(self.operation, self.resource_type, self.name)
             || match (self.operation, self.resource_type) {
                 (Create | Delete, ResourceType::Topic) => user.allows_on_cluster(self.operation),
-                // KIP-679
+                // Since KIP-679, `Write` on any topic is enough.
                 (IdempotentWrite, _) => user.allows_on_any(Write, ResourceType::Topic),
                 _ => false,
             }
@@ -118,7 +119,8 @@ impl RequestBody {
         }
     }
 
-    /// The partitions that the request names, in its order, and the operation that each needs on its topic.
+    /// Returns the operation that the request needs on its topics, and its partitions in request order. `None` if the
+    /// request is not authorized per partition.
     pub(crate) fn partitions(&self) -> Option<(AclOperation, Vec<PartitionId>)> {
         let first = |offsets: &[(PartitionId, _)]| offsets.iter().map(|(id, _)| *id).collect();
         Some(match self {
@@ -140,13 +142,15 @@ impl RequestBody {
         })
     }
 
-    /// Takes partitions out of the request. Returns `false` if it succeeds or fails only as a whole.
+    /// Removes the partitions for which `is_refused` holds from the request. Returns `false`, and changes nothing, if
+    /// the request can only succeed or fail as a whole.
     pub(crate) fn leave_out(&mut self, is_refused: &dyn Fn(PartitionId) -> bool) -> bool {
         match self {
             Self::Produce(request) => request.batches.retain(|(id, _)| !is_refused(*id)),
             Self::Fetch(request) => {
                 let allowed = request.partitions.iter().filter(|one| !is_refused(one.partition));
-                // The errors of the others are inserted by their places, so the response must leave out no partition.
+                // The errors of the denied partitions are inserted by index, so the response must not omit any
+                // partition.
                 request.partitions = allowed.map(|one| FetchPartition { is_idle: false, ..*one }).collect();
                 request.is_incremental = false;
             }

@@ -1,25 +1,26 @@
-//! A call of MirrorMaker's admin client, which is made again until it succeeds.
+//! A call of MirrorMaker's admin client, which is retried until it succeeds.
 
 use crate::base::{BrokerId, Micros};
 use crate::node::{Alarm, AppTimer, Ctx};
 use crate::wire::{Channel, RequestBody};
 use std::sync::Arc;
 
-/// The time after which a call without an answer begins again. Two round trips over the slowest link take 4 s.
+/// The timeout after which a call without a response is retried. Two round trips over the slowest link take 4 s.
 const TIMEOUT_US: Micros = 5_000_000;
-/// The time after which a call that has failed begins again.
+/// The backoff before a failed call is retried.
 const BACKOFF_US: Micros = 500_000;
 
-/// The correlation ids, which tell the purpose of a response.
+/// The correlation id of requests about the group in the source cluster. Each purpose has a fixed id, which identifies
+/// its responses.
 pub(super) const SOURCE_GROUP: u32 = 1;
 pub(super) const TARGET_GROUP: u32 = 2;
 pub(super) const SOURCE_TOPICS: u32 = 3;
 pub(super) const TARGET_TOPICS: u32 = 4;
 
-/// When a call is made next, and whether it waits for an answer.
+/// The state of a recurring admin call: when it is made next, and whether it is waiting for a response.
 #[derive(Debug, Clone)]
 pub(super) struct RepeatedCall {
-    /// Both regions have the same broker ids.
+    /// The bootstrap brokers of either region, since both have the same broker ids.
     bootstrap: Arc<[BrokerId]>,
     alarm: Alarm,
     is_waiting: bool,
@@ -34,12 +35,12 @@ impl RepeatedCall {
         }
     }
 
-    /// Ends the call. Answers that still come are ignored.
+    /// Ends the call. Late responses are ignored.
     pub(super) fn end(&mut self) {
         (self.alarm, self.is_waiting) = Default::default();
     }
 
-    /// Ends the call, and makes it again after a time.
+    /// Ends the call, and schedules it again with the delay `after`.
     pub(super) fn repeat_in(&mut self, after: Micros, ctx: &mut Ctx) {
         self.end();
         self.alarm.arm(ctx.now() + after, AppTimer::Request, ctx);
@@ -49,7 +50,7 @@ impl RepeatedCall {
         self.repeat_in(BACKOFF_US, ctx);
     }
 
-    /// Makes the call now, unless it is under way.
+    /// Makes the call now, unless it is already in flight.
     pub(super) fn begin(&mut self, ctx: &mut Ctx) {
         if !self.is_waiting {
             self.repeat_in(0, ctx);
@@ -70,7 +71,7 @@ impl RepeatedCall {
         self.is_waiting
     }
 
-    /// Sends a request to a broker, or to any. The correlation id tells the region.
+    /// Sends a request to the broker `to`, or to a random bootstrap broker. The correlation id determines the region.
     pub(super) fn send(&self, to: Option<BrokerId>, correlation: u32, request: RequestBody, ctx: &mut Ctx) {
         let to = to.unwrap_or_else(|| self.bootstrap[ctx.random().below(self.bootstrap.len() as u32) as usize]);
         if let SOURCE_GROUP | SOURCE_TOPICS = correlation {
@@ -102,7 +103,7 @@ impl Period {
     }
 }
 
-/// Converts one of MirrorMaker's intervals.
+/// Converts an interval in seconds to microseconds.
 pub(super) fn seconds(interval_s: u32) -> Micros {
     Micros::from(interval_s) * 1_000_000
 }

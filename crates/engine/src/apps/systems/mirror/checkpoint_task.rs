@@ -11,21 +11,23 @@ use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, RequestBody, ResponseBody};
 use std::sync::Arc;
 
-/// The task first reads the topic of the pairs in the source: its metadata, its end, and its records.
+/// The round trips that the task needs at its start to load the offset syncs topic from the source: its metadata, its
+/// end offset and its records.
 const ROUND_TRIPS_TO_LOAD: u64 = 3;
 
-/// The task, and the connector's search for its group.
+/// MirrorMaker's checkpoint task, together with the connector's discovery of its group.
 #[derive(Debug, Clone)]
 pub(super) struct CheckpointTask {
     config: RegionsConfig,
     group: GroupId,
-    /// Whether the connector has found the group. Only then there is a task.
+    /// Whether the connector has discovered the group. The task exists only after that.
     is_found: bool,
-    /// By partition: the group's offset in the source, and its translation. They outlive the process, in a topic.
+    /// The group's offset in the source and its translation, for each partition. They survive a restart, because they
+    /// are stored in a topic.
     checkpoints: ShortMap<u16, (Offset, Offset)>,
-    /// Reads the group's offsets in the source.
+    /// The call that fetches the group's offsets from the source.
     reading: RepeatedCall,
-    /// Commits the checkpoints in the target.
+    /// The call that commits the checkpoints in the target.
     committing: RepeatedCall,
     syncs: Period,
 }
@@ -43,8 +45,8 @@ impl CheckpointTask {
         }
     }
 
-    /// Starts the timers, or the search for the group. Checkpoints that are not committed have no effect here, so
-    /// without `sync.group.offsets.enabled` it does nothing.
+    /// Starts the timers, or the discovery of the group. Does nothing without `sync.group.offsets.enabled`, because
+    /// uncommitted checkpoints have no effect here.
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
         self.committing.end();
         if !self.config.syncs_group_offsets {
@@ -94,8 +96,8 @@ impl CheckpointTask {
         }
     }
 
-    /// A checkpoint goes back only if the group has gone back in the source (`checkpointIsMoreRecent`). So it stays
-    /// too late if the copy is deleted and made again.
+    /// Translates the group's source offsets into checkpoints. A checkpoint moves back only if the group has moved back
+    /// in the source (`checkpointIsMoreRecent`), so it stays too high if the remote topic is deleted and recreated.
     fn translate(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], task: &SourceTask) {
         let source = task.topics().map(|(source, _)| source);
         for (partition, OffsetAndMetadata { offset: committed, .. }) in
@@ -145,8 +147,8 @@ impl CheckpointTask {
         }
     }
 
-    /// The checkpoints that are ahead of the group's offsets in the target. They have no leader epoch, because the
-    /// epochs of the source say nothing about the copy.
+    /// Returns the checkpoints that are ahead of the group's offsets in the target. They have no leader epoch, because
+    /// the source's epochs mean nothing in the remote topic.
     fn ahead_of(
         &self,
         committed: &[(PartitionId, OffsetAndMetadata)],

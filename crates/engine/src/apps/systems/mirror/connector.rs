@@ -1,4 +1,5 @@
-//! Keeps the copy like its source: its existence, its partitions and its settings (`MirrorSourceConnector`).
+//! Keeps the remote topic in line with its source: creates it, adds partitions and syncs its settings
+//! (`MirrorSourceConnector`).
 
 use super::call::{Period, RepeatedCall, SOURCE_TOPICS, TARGET_TOPICS, seconds};
 use crate::apps::systems::RegionsConfig;
@@ -17,18 +18,19 @@ const EXCLUDED: [&str; 5] = [
     "unclean.leader.election.enable",
 ];
 
-/// The connector. Each of its rounds reads the metadata of the source, and then that of the target.
+/// MirrorMaker's source connector. In each round it reads the metadata of the source cluster, and then that of the
+/// target.
 #[derive(Debug, Clone)]
 pub(super) struct SourceConnector {
     config: RegionsConfig,
     replication_factor: u8,
-    /// Whether it has ever seen both topics. The run creates them, so it waits for them at first.
+    /// Whether the connector has ever seen both topics. The run creates them, so the connector waits for them at first.
     has_seen_topics: bool,
     describing: RepeatedCall,
     source: Option<Arc<MetadataImage>>,
     refreshes: Period,
     config_syncs: Period,
-    /// What the present round does.
+    /// Whether the current round refreshes the topics and partitions.
     is_refreshing: bool,
     is_syncing_configs: bool,
 }
@@ -78,8 +80,8 @@ impl SourceConnector {
         }
     }
 
-    /// Compares both clusters, and changes the target. At the end of a refresh, returns the number of partitions to
-    /// copy, and the id of the copy.
+    /// Compares the metadata of both clusters, and updates the target. At the end of a refresh, returns the number of
+    /// partitions to replicate and the id of the remote topic; otherwise `None`.
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
         let source = self.source.take().filter(|_| self.describing.is_waiting())?;
         let name: Arc<str> = self.config.copy().into();
@@ -136,7 +138,8 @@ fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, 
             value: wanted.get(&from, name).map(Into::into),
         })
         .collect();
-    // The settings that a topic has from the start of the run have no texts.
+    // The settings that a topic has from the start of the run are not stored as config entries, so they are compared
+    // separately.
     let [original, copy] = [source.1, target.1].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
     let log = LogConfig {
         log_append_time: copy.log_append_time,

@@ -1,5 +1,5 @@
-//! MirrorMaker 2 (KIP-382), as of Kafka 4.3.1. It runs in the target region: it fetches over the long link, and writes
-//! nearby.
+//! MirrorMaker 2 (KIP-382), as of Kafka 4.3.1. It runs in the target region, so it fetches over the link between the
+//! regions and produces locally.
 
 mod call;
 mod checkpoint_task;
@@ -27,19 +27,19 @@ pub struct Mirror {
     connector: SourceConnector,
     task: SourceTask,
     checkpoints: CheckpointTask,
-    /// The task stops, for a restart or because the process ends.
+    /// The graceful shutdown of the source task, for a restart or because the process ends.
     stop: GracefulStop,
     is_ending: bool,
 }
 
-/// What MirrorMaker finds at the start of a run.
+/// The initial state of MirrorMaker's topic and group at the start of a run.
 #[derive(Debug, Clone)]
 pub(crate) struct MirrorStart {
     pub(crate) partitions: u16,
     /// The replication factor of the remote topic.
     pub(crate) replication_factor: u8,
     pub(crate) group: GroupId,
-    /// Whether the group counts as older than MirrorMaker. If not, a refresh of the groups must find it.
+    /// Whether MirrorMaker knows the group from the start. If not, a refresh of the groups must discover it.
     pub(crate) knows_group: bool,
 }
 
@@ -76,7 +76,7 @@ impl Mirror {
                 from: NodeId::Broker(from),
                 message,
             } => self.on_message(BrokerId(from), message, ctx),
-            // All parts look at their own alarms below.
+            // Each component checks its own alarms below.
             Input::Timer(Timer::App(AppTimer::Request | AppTimer::Flush)) => {}
             input => self.task.on_producer(input, ctx),
         }
@@ -101,7 +101,7 @@ impl Mirror {
             Message::Response(response) if response.channel == Channel::Coordinator => {
                 self.on_admin_response(from, *response, ctx);
             }
-            // The call begins again after its timeout.
+            // The admin call is retried after its timeout.
             Message::Disconnect(Channel::Coordinator) => {}
             _ => {
                 let from = from.into();
@@ -126,7 +126,8 @@ impl Mirror {
         }
     }
 
-    /// The records that it has written to the copy with this id, by their identity.
+    /// Returns the identities of the records that MirrorMaker has written to the remote topic with this id, or `None`
+    /// if it has tracked none for that id.
     pub(crate) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
         self.task.written_to(copy)
     }

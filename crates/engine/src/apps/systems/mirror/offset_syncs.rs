@@ -1,42 +1,42 @@
-//! Which offsets of a partition and of its copy belong together.
+//! Offset syncs, which map offsets of a source partition to offsets of its remote partition.
 
 use crate::base::{Micros, Offset, ShortMap};
 use std::collections::VecDeque;
 
-/// The places for the pairs of one partition (`OffsetSyncStore.SYNCS_PER_PARTITION`).
+/// The number of slots for the offset syncs of one partition (`OffsetSyncStore.SYNCS_PER_PARTITION`).
 const PLACES: usize = 64;
-/// The most pairs of a task that are sent and not acknowledged (`OffsetSyncWriter.MAX_OUTSTANDING_OFFSET_SYNCS`).
+/// The maximum number of offset syncs that a task has in flight (`OffsetSyncWriter.MAX_OUTSTANDING_OFFSET_SYNCS`).
 const MAX_IN_FLIGHT: u8 = 10;
 
-/// The offset of a record in the source, and its offset in the copy.
+/// An offset sync: the offset of a record in the source topic, and its offset in the remote topic.
 type Pair = (Offset, Offset);
 
-/// Chooses the copied records of a task that become pairs, and sends those (`OffsetSyncWriter`).
+/// Decides which replicated records of a task get an offset sync, and sends those syncs (`OffsetSyncWriter`).
 ///
-/// A sent pair is acknowledged as soon as any time has passed. So only records that are acknowledged together can
-/// exceed the limit of pairs in flight.
+/// A sent sync is acknowledged as soon as any time has passed. So only records that are acknowledged together can
+/// exceed the limit of syncs in flight.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OffsetSyncWriter {
     partitions: ShortMap<u16, PartitionState>,
-    /// The pairs that wait to be sent. A partition has at most one: the next replaces it.
+    /// The offset syncs that wait to be sent. A partition has at most one, because a newer one replaces it.
     pending: VecDeque<(u16, Pair)>,
-    /// When the last pair was sent, and how many were sent then.
+    /// The time at which the last offset sync was sent, and how many were sent at that time.
     in_flight: (Micros, u8),
 }
 
 #[derive(Debug, Clone, Copy)]
 struct PartitionState {
-    /// The last record that this task has copied.
+    /// The offsets of the last record that this task has replicated.
     latest: Pair,
-    /// Whether that record is no pair yet.
+    /// Whether the offset sync for `latest` is delayed, and so not queued yet.
     is_delayed: bool,
-    /// The offset in the copy of the last pair that was not delayed.
+    /// The remote offset of the last offset sync that was not delayed.
     synced: Offset,
 }
 
 impl OffsetSyncWriter {
-    /// Notes a copied record. It becomes a pair if it is the first of this task, if the source has skipped offsets, if
-    /// the copy has gone back, or after `offset.lag.max` records.
+    /// Notes a replicated record. It gets an offset sync if it is the first of this task, if the source has skipped
+    /// offsets, if the remote offset has moved back, or after `offset.lag.max` records.
     pub(super) fn copied(&mut self, partition: u16, (source, copy): Pair, lag_max: u64) {
         let follows = |last: &&PartitionState| source == last.latest.0 + 1 && copy >= last.latest.1;
         let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
@@ -52,7 +52,8 @@ impl OffsetSyncWriter {
         }
     }
 
-    /// Makes the last record a pair. MirrorMaker does this whenever it stores its position (KAFKA-15906).
+    /// Queues the delayed offset sync of a partition, if it has one. MirrorMaker does this whenever it stores its
+    /// position (KAFKA-15906).
     pub(super) fn flush(&mut self, partition: u16) {
         if let Some(state) = self.partitions.get_mut(&partition).filter(|state| state.is_delayed) {
             state.is_delayed = false;
@@ -68,7 +69,8 @@ impl OffsetSyncWriter {
         }
     }
 
-    /// Takes the next pair that may be sent now, with its partition (`firePendingOffsetSyncs`).
+    /// Takes the next offset sync to send, with its partition (`firePendingOffsetSyncs`). `None` if none is pending, or
+    /// too many are in flight.
     pub(super) fn send_next(&mut self, now: Micros) -> Option<(u16, Pair)> {
         let in_flight = if self.in_flight.0 == now { self.in_flight.1 } else { 0 };
         let next = self.pending.pop_front_if(|_| in_flight < MAX_IN_FLIGHT)?;
@@ -77,18 +79,19 @@ impl OffsetSyncWriter {
     }
 }
 
-/// The pairs of one partition that MirrorMaker translates with (Kafka's `OffsetSyncStore`).
+/// The offset syncs of one partition, which MirrorMaker uses to translate offsets (Kafka's `OffsetSyncStore`).
 ///
-/// It has 64 places, the newest pair first. The pair in place `n + 1` is at most `2^n` offsets older than that in place
-/// `n`. Most places hold the same pair, so about one pair is left for each doubling of the distance from the end.
+/// It has 64 slots, the newest sync first. The sync in slot `n + 1` is at most `2^n` offsets older than the one in slot
+/// `n`. Most slots hold the same sync, so about one is left for each doubling of the distance from the end.
 #[derive(Debug, Clone, Default)]
 pub struct OffsetSyncStore {
-    /// Empty before the first pair.
+    /// The slots for the offset syncs, newest first. Empty before the first sync.
     places: Vec<Pair>,
 }
 
 impl OffsetSyncStore {
-    /// Adds the offsets of a record in the source and in the copy. If the source goes back, all older pairs are void.
+    /// Adds an offset sync: the offsets of one record in the source and in the remote topic. If the source offset has
+    /// moved back, all older syncs are discarded.
     pub fn add(&mut self, source: Offset, copy: Offset) {
         if self.places.first().is_none_or(|newest| source < newest.0) {
             self.places = vec![(source, copy); PLACES];
@@ -100,7 +103,7 @@ impl OffsetSyncStore {
             if newer.0 - self.places[index].0 <= reach {
                 break;
             }
-            // A displaced pair moves here if it is within reach, and keeps some distance from both neighbours.
+            // A displaced sync moves to this slot if it is within reach, and keeps some distance from both neighbours.
             let older = self.places.get(index + 1);
             let fits = |pair: &&Pair| {
                 ((reach / 4).max(1)..=reach).contains(&newer.0.saturating_sub(pair.0))
@@ -111,9 +114,10 @@ impl OffsetSyncStore {
         }
     }
 
-    /// The offset in the copy from which a group misses nothing. `None` if the group is before all pairs.
+    /// Translates a committed source offset to a remote offset from which a group misses nothing. `None` if `committed`
+    /// is before all offset syncs.
     ///
-    /// The store knows nothing about the records between two pairs. So the result is at most one step after a pair
+    /// The store knows nothing about the records between two syncs. So the result is at most one offset after a sync
     /// (`translateDownstream`).
     #[must_use]
     pub fn translate(&self, committed: Offset) -> Option<Offset> {
@@ -121,7 +125,7 @@ impl OffsetSyncStore {
         Some(copy + u64::from(*source < committed))
     }
 
-    /// The source's offsets of the different pairs, ascending.
+    /// Returns the source offsets of the distinct offset syncs in the store, in ascending order.
     #[must_use]
     pub fn kept(&self) -> Vec<Offset> {
         let mut kept: Vec<Offset> = self.places.iter().rev().map(|(source, _)| *source).collect();

@@ -1,4 +1,4 @@
-//! Copies the records (`MirrorSourceTask`).
+//! Replicates the records of the source topic to the remote topic (`MirrorSourceTask`).
 
 use super::call::Period;
 use super::offset_syncs::{OffsetSyncStore, OffsetSyncWriter};
@@ -12,17 +12,17 @@ use crate::node::{Ctx, Input};
 use crate::trace::{Fact, FatalError};
 use crate::wire::Message;
 
-/// The task. Real MirrorMaker keeps its partitions, its stored positions and its pairs in topics, so they outlive the
-/// process.
+/// MirrorMaker's source task. Its partitions, stored positions and offset syncs survive a restart, because the real
+/// MirrorMaker keeps them in topics.
 #[derive(Debug, Clone)]
 pub(super) struct SourceTask {
     client: SystemClient,
     config: RegionsConfig,
     flush_interval_us: Micros,
     partitions: Vec<CopiedPartition>,
-    /// The id of the copy.
+    /// The id of the remote topic.
     target: Option<TopicId>,
-    /// The records that it has written there. Only the metrics of the run need them.
+    /// The records that the task has written to the remote topic. Only the metrics of the run need them.
     in_target: Sink,
     reader: Reader,
     writer: Writer<SourceRecord>,
@@ -32,14 +32,14 @@ pub(super) struct SourceTask {
 
 #[derive(Debug, Clone, Default)]
 struct CopiedPartition {
-    /// The source's offset after the last record in the copy.
+    /// The source offset after the last record that was written to the remote topic.
     to: Offset,
     /// The source offset at the last flush. A new task begins there.
     stored: Offset,
     store: OffsetSyncStore,
 }
 
-/// A record on its way to the copy.
+/// A source record that is in flight to the remote topic.
 #[derive(Debug, Clone, Copy)]
 struct SourceRecord {
     partition: u16,
@@ -64,8 +64,8 @@ impl SourceTask {
         }
     }
 
-    /// Starts with new clients at the stored positions. It cannot tell whether the source is still the same topic, or
-    /// was cut: a stored position has no leader epoch.
+    /// Starts the task with new clients at the stored positions. The task cannot tell whether the source topic was
+    /// recreated or truncated, because a stored position has no leader epoch.
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
         (self.reader, self.writer) = (reader(&self.client, &self.config), Writer::new(&self.client, None));
         self.syncs = OffsetSyncWriter::default();
@@ -77,7 +77,8 @@ impl SourceTask {
         self.flushes.start_in(self.flush_interval_us, ctx);
     }
 
-    /// Takes over the number of partitions and the id of the copy. Returns whether the task needs a restart for them.
+    /// Sets the number of partitions and the id of the remote topic. Returns whether the change requires a restart of
+    /// the task.
     pub(super) fn configure(&mut self, partitions: u16, target: TopicId) -> bool {
         let has_more = usize::from(partitions) > self.partitions.len();
         if has_more {
@@ -86,7 +87,7 @@ impl SourceTask {
         self.set_target(target) || has_more
     }
 
-    /// Returns whether the copy was another topic before.
+    /// Sets the id of the remote topic. Returns whether it replaces a different id.
     fn set_target(&mut self, target: TopicId) -> bool {
         let is_new = self.target.replace(target).is_some_and(|before| before != target);
         if is_new {
@@ -95,8 +96,8 @@ impl SourceTask {
         is_new
     }
 
-    /// Handles a message for the consumer. Each record keeps its partition and its timestamp, but gets another offset.
-    /// The copy is no part of a transaction.
+    /// Handles a message for the task's consumer, and sends the fetched records to the remote topic, outside any
+    /// transaction. Each record keeps its partition and timestamp, but gets a new offset.
     pub(super) fn copy(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         let read = self.reader.receive(from, message, ctx.now());
         for (index, to) in self.reader.take_truncated() {
@@ -160,19 +161,20 @@ impl SourceTask {
         self.send_syncs(now);
     }
 
-    /// A pair that has to wait is sent after the next copied record, or at the next flush (`commitRecord`, `commit`).
+    /// Sends the pending offset syncs. One that has to wait is sent after the next replicated record, or at the next
+    /// flush (`commitRecord`, `commit`).
     fn send_syncs(&mut self, now: Micros) {
         while let Some((partition, (source, copy))) = self.syncs.send_next(now) {
             self.partitions[usize::from(partition)].store.add(source, copy);
         }
     }
 
-    /// Whether all records that it has read are acknowledged.
+    /// Whether the target has acknowledged all records that the task has read.
     pub(super) fn is_drained(&self) -> bool {
         self.writer.pending().len() == 0
     }
 
-    /// The ids of the source and of the copy, as far as it knows them.
+    /// Returns the ids of the source topic and the remote topic, or `None` until the task knows both.
     pub(super) fn topics(&self) -> Option<(TopicId, TopicId)> {
         self.reader.topic_id().zip(self.target)
     }
@@ -181,7 +183,8 @@ impl SourceTask {
         self.partitions.get(usize::from(partition))?.store.translate(committed)
     }
 
-    /// The records that it has written to the topic with this id.
+    /// Returns the records that the task has written to the topic with this id, or `None` if that is not its current
+    /// remote topic.
     pub(super) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
         (self.target == Some(copy)).then_some(&self.in_target)
     }

@@ -7,14 +7,14 @@ use partitura_format::table;
 table! {
     /// The type of a queue of RabbitMQ (`x-queue-type`).
     pub enum RabbitMqQueueType {
-        /// On one node. It does not count deliveries.
+        /// A queue on a single node, which does not count deliveries.
         Classic = "classic",
-        /// Replicated. It has a delivery limit, and two priorities.
+        /// A replicated queue with a delivery limit and two priorities.
         Quorum = "quorum",
     }
 }
 
-/// How often a message may come back to a quorum queue (`x-delivery-limit`). `None` is no limit.
+/// How many times a message may be requeued in a RabbitMQ quorum queue (`x-delivery-limit`). `None` means no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DeliveryLimit(pub Option<u32>);
 
@@ -26,9 +26,9 @@ impl DeliveryLimit {
 table! {
     /// The type of an SQS queue.
     pub enum SqsQueueType {
-        /// No order.
+        /// A standard queue, which guarantees no order.
         Standard = "standard",
-        /// In order for each message group, which is the key here.
+        /// A FIFO queue, which keeps the order within each message group. The message group is the key here.
         Fifo = "fifo",
     }
 }
@@ -36,19 +36,19 @@ table! {
 table! {
     /// The type of a subscription of Pulsar.
     pub enum PulsarSubscription {
-        /// One consumer. Others are refused while it is connected.
+        /// Only one consumer may connect. Others are rejected while it is connected.
         Exclusive = "exclusive",
-        /// The first consumer by name works, and the others stand by.
+        /// The first consumer by name gets all messages, and the others stand by.
         Failover = "failover",
-        /// All consumers in turn, without order.
+        /// Messages go to all consumers round robin, without order.
         Shared = "shared",
-        /// All consumers. Each key belongs to one of them.
+        /// Messages go to all consumers, and each key belongs to one of them.
         KeyShared = "key_shared",
     }
 }
 
 config! {
-    /// The models of other message brokers.
+    /// The settings of the models of RabbitMQ, SQS and Pulsar.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct OtherBrokersConfig as other_brokers_settings {
         /// Whether a model of RabbitMQ gets the records of queue.topic, too. It has as many consumers as that topic's
@@ -130,7 +130,7 @@ config! {
 }
 
 impl OtherBrokersConfig {
-    /// Whether the queue of RabbitMQ prefers urgent messages.
+    /// Whether the RabbitMQ queue honours message priorities.
     pub fn has_priorities(&self) -> bool {
         self.queue_type == RabbitMqQueueType::Quorum || self.max_priority > 0
     }

@@ -1,5 +1,5 @@
-//! The consumers of a model. Each processes its messages one after the other, as the application of the Kafka group
-//! does.
+//! The consumers of RabbitMQ, SQS or Pulsar. Each processes its messages one after the other, as the application of the
+//! Kafka group does.
 
 use super::rules::{Delivery, Subscriber};
 use super::{OtherBroker, Product};
@@ -10,17 +10,18 @@ use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx};
 use crate::trace::Fact;
 use crate::wire::WorkItem;
 
-/// The shortest work. Without any, a message that always comes back would stop the time.
+/// The minimum processing time. Without it, a message that is always redelivered would keep virtual time from
+/// advancing.
 const MIN_WORK_US: Micros = 10;
-/// The shortest work after a failure. It stands for the way to the broker and back.
+/// The minimum processing time after a failure, which models the round trip to the broker.
 const ROUND_TRIP_US: Micros = 1_000;
-/// A consumer that was refused subscribes again after this time. That is our application's choice.
+/// The backoff before a rejected consumer subscribes again. This is a choice of the simulated application.
 const RESUBSCRIBE_US: Micros = 1_000_000;
 
 /// The state of a consumer's connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Connection {
-    /// The consumer subscribes at this time, if it runs.
+    /// The consumer will subscribe at this time, unless it is frozen.
     Wanted(Micros),
     /// The connection has been open since this time.
     Open(Micros),
@@ -36,26 +37,26 @@ struct Task {
     until_us: Micros,
 }
 
-/// What a consumer works on.
+/// The message that a consumer of another broker is processing.
 #[derive(Debug, Clone, Copy)]
 pub struct MessageInWork {
     /// The message, with the broker's count of its earlier deliveries.
     pub delivery: Delivery<WorkItem>,
-    /// When the work began.
+    /// The time at which processing began.
     pub since_us: Micros,
-    /// When it ends, unless the consumer is stuck.
+    /// The time at which processing ends, unless the consumer is frozen or hangs.
     pub until_us: Micros,
 }
 
-/// One consumer.
+/// A consumer of RabbitMQ, SQS or Pulsar.
 #[derive(Debug, Clone)]
 pub struct OtherConsumer {
-    /// The consumer's time for one message.
+    /// The consumer's processing time per message.
     processing_us: Micros,
     connection: Connection,
-    /// When its process was frozen.
+    /// The time at which the consumer's process was frozen, while it is frozen.
     frozen_us: Option<Micros>,
-    /// Whether its application hangs, while its client still answers the broker.
+    /// Whether the application hangs, while its client library still responds to the broker.
     is_stalled: bool,
     has_failed: bool,
     task: Option<Task>,
@@ -73,27 +74,27 @@ impl OtherConsumer {
         }
     }
 
-    /// Whether its process exists.
+    /// Whether the consumer's process is alive.
     pub fn is_up(&self) -> bool {
         self.connection != Connection::Gone
     }
 
-    /// Whether its process is frozen, or its application hangs.
+    /// Whether the consumer's process is frozen, or its application hangs.
     pub fn is_stuck(&self) -> bool {
         self.frozen_us.is_some() || self.is_stalled
     }
 
-    /// The consumer's time for the next message.
+    /// The consumer's processing time for the next message.
     pub fn processing_us(&self) -> Micros {
         self.processing_us
     }
 
-    /// Whether its last attempt has failed.
+    /// Whether the consumer's last attempt at a message has failed.
     pub fn has_failed(&self) -> bool {
         self.has_failed
     }
 
-    /// `None` while it is idle.
+    /// Returns the message that the consumer is processing, or `None` while it is idle.
     pub fn work(&self) -> Option<MessageInWork> {
         self.task.map(|task| MessageInWork {
             delivery: Delivery {
@@ -113,7 +114,7 @@ impl OtherConsumer {
 }
 
 impl OtherBroker {
-    /// Does to a consumer what was done to the Kafka consumer in the same place.
+    /// Applies to the consumer at `index` the same fault that the Kafka consumer with that index has got.
     pub(super) fn befall(&mut self, index: usize, fault: ConsumerFault, ctx: &mut Ctx) {
         let (now, usual_us) = (ctx.now(), self.processing_us);
         let count = self.consumers.len().max(index + 1);
@@ -141,7 +142,8 @@ impl OtherBroker {
         }
     }
 
-    /// When a consumer subscribes, or when the broker gives a frozen one up.
+    /// Returns the time at which a consumer will subscribe, or at which the broker will drop the connection of a frozen
+    /// one. `None` if neither is pending.
     pub(super) fn connection_deadline(&self, consumer: &OtherConsumer) -> Option<Micros> {
         match (consumer.connection, consumer.frozen_us) {
             (Connection::Wanted(at_us), None) => Some(at_us),
@@ -180,7 +182,7 @@ impl OtherBroker {
         }
     }
 
-    /// Gives each idle consumer its next message. They ask in turn, which matters for SQS.
+    /// Gives each idle consumer its next message. The consumers receive round robin, which matters for SQS.
     pub(super) fn start_work(&mut self, ctx: &mut Ctx) {
         let (count, now) = (self.consumers.len(), ctx.now());
         for index in (self.turn..count).chain(0..self.turn) {
@@ -207,7 +209,8 @@ impl OtherBroker {
         }
     }
 
-    /// Ends the task of a consumer, if its time is over. A consumer that is stuck ends it when it continues.
+    /// Finishes a consumer's message if its processing time is over. A frozen or hanging consumer finishes it when it
+    /// resumes.
     pub(super) fn finish(&mut self, index: usize, ctx: &mut AppCtx) {
         let (consumer, now) = (&mut self.consumers[index], ctx.now());
         let is_stuck = consumer.is_stuck();

@@ -1,22 +1,24 @@
-//! What came of the messages of one model.
+//! The metrics of a model of RabbitMQ, SQS or Pulsar.
 
 use crate::apps::application::Sink;
 use crate::base::{KeyId, Micros, grown};
 use crate::wire::WorkItem;
 
-/// Sums over the messages of one model.
+/// Counters of what happened to the messages of a model of RabbitMQ, SQS or Pulsar.
 #[derive(Debug, Clone, Default)]
 pub struct OtherBrokerMetrics {
     /// Messages that were published.
     pub published: u64,
-    /// Of these, those that it did not take: without a route, above its rate, after a timeout, or beyond its bound.
+    /// The number of published messages that the broker did not accept: unroutable, above its rate limit, after a send
+    /// timeout, or beyond the model's capacity.
     pub dropped: u64,
-    /// Dead letters.
+    /// The number of messages that became dead letters.
     pub dead: u64,
     /// Messages that were processed after a later one about the same subject.
     pub out_of_order: u64,
     pub(super) sink: Sink,
-    /// By subject: the highest number that was processed, and the longest time from `send()` to the end of processing.
+    /// For each subject, the highest processed sequence number, and the maximum latency from `send()` to the end of
+    /// processing.
     subjects: Vec<(u32, Micros)>,
 }
 
@@ -31,17 +33,17 @@ impl OtherBrokerMetrics {
         }
     }
 
-    /// Messages that were processed, each counted once.
+    /// The number of distinct messages that were processed.
     pub fn processed(&self) -> u64 {
         self.sink.metrics().applied
     }
 
-    /// How often a message was processed again.
+    /// The number of times that an already processed message was processed again.
     pub fn repeated(&self) -> u64 {
         self.sink.metrics().repeated
     }
 
-    /// The longest time from `send()` to the end of processing, of one subject or of all.
+    /// Returns the maximum latency from `send()` to the end of processing, for one subject or, with `None`, for all.
     pub fn longest_us(&self, subject: Option<KeyId>) -> Micros {
         let all = self.subjects.iter().enumerate();
         let asked = all.filter(|(index, _)| subject.is_none_or(|subject| subject.index() == *index));

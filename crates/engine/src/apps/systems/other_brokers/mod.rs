@@ -1,11 +1,11 @@
 //! Small models of RabbitMQ, Amazon SQS and Apache Pulsar. They get the same records as a topic, and their consumers
 //! have the same faults as those of its first group.
 //!
-//! A model is one queue with its consumers. It has the product's rules of delivery, and nothing else: no network, no
+//! A model is one queue with its consumers. It has the product's delivery rules, and nothing else: no network, no
 //! replication, no disk. So it says nothing about throughput or durability.
 //!
 //! **Invariant:** the [`DeliveryRules`] of a product know nothing of the simulation. The node here drives them, and so
-//! do the recorded stories of the real brokers.
+//! do the recordings of the real brokers.
 
 mod config;
 mod consumer;
@@ -30,7 +30,8 @@ use crate::wire::{Message, WorkItem, WorkMessage};
 use sqs::SqsQueue;
 use std::collections::BTreeMap;
 
-/// The most messages that wait or are in flight, and the most that Pulsar keeps after their acknowledgement.
+/// The maximum number of messages that wait or are in flight. It also limits the acknowledged messages that Pulsar
+/// retains.
 const MAX_MESSAGES: usize = 150_000;
 /// The priority of the messages with `rabbitmq.priority.key`. All others have 0.
 const URGENT: u8 = 9;
@@ -63,7 +64,7 @@ impl Product {
     }
 }
 
-/// One model.
+/// A model of another message broker (RabbitMQ, SQS or Pulsar): one queue with its consumers.
 #[derive(Debug, Clone)]
 pub struct OtherBroker {
     product: Product,
@@ -72,9 +73,9 @@ pub struct OtherBroker {
     prefetch: u32,
     processing_us: Micros,
     consumers: Vec<OtherConsumer>,
-    /// The place of the consumer that asks first for a message.
+    /// The index of the consumer that receives first in the next round robin.
     turn: usize,
-    /// For a message that has come back: that event, which is the cause of its processing.
+    /// The event that requeued each returned message. The trace names it as the cause of the message's processing.
     returns: BTreeMap<(KeyId, u32), EventId>,
     alarm: Alarm,
     metrics: OtherBrokerMetrics,
@@ -183,12 +184,12 @@ impl OtherBroker {
         }
     }
 
-    /// Messages without an acknowledgement.
+    /// The number of unacknowledged messages, whether queued or in flight.
     pub fn waiting(&self) -> u64 {
         self.product.rules().waiting() as u64
     }
 
-    /// Messages that consumers have, or that are hidden.
+    /// The number of messages that are delivered but not acknowledged, including those that SQS hides.
     pub fn in_flight(&self) -> u64 {
         self.product.rules().in_flight() as u64
     }
@@ -203,18 +204,20 @@ impl OtherBroker {
         &self.consumers
     }
 
-    /// How many messages the consumer in that index has.
+    /// Returns how many messages the consumer at `index` holds: those that it has prefetched, and the one that it is
+    /// processing.
     pub fn held_by(&self, index: usize) -> u64 {
         let has_task = self.consumers.get(index).is_some_and(OtherConsumer::has_task);
         self.product.rules().buffered(index) as u64 + u64::from(has_task)
     }
 
-    /// The messages that the consumer in that index has got in advance, the next one first.
+    /// Returns the messages that the consumer at `index` has prefetched, the next one first.
     pub fn prefetched(&self, index: usize) -> impl Iterator<Item = &WorkItem> {
         self.product.rules().buffer(index).map(|(item, _)| item)
     }
 
-    /// Delivered messages that come back by themselves, each with its tag and that time.
+    /// Returns the messages that will be redelivered after a timeout, each with its delivery tag and the time at which
+    /// that happens.
     pub fn hidden(&self) -> impl Iterator<Item = (DeliveryTag, &WorkItem, Micros)> {
         self.product
             .rules()
@@ -222,12 +225,12 @@ impl OtherBroker {
             .map(|(tag, (item, _), until_us)| (tag, item, until_us))
     }
 
-    /// The outage of Pulsar, while there is one.
+    /// The current outage of Pulsar. `None` if there is none, or if this is another product.
     pub fn outage(&self) -> Option<PulsarOutage> {
         self.pulsar()?.outage()
     }
 
-    /// The topic, if this is Pulsar. Each message has the event that has sent it.
+    /// The Pulsar topic, or `None` for another product. Each message carries the event that sent it.
     pub fn pulsar(&self) -> Option<&PulsarTopic<(WorkItem, EventId)>> {
         match &self.product {
             Product::Pulsar(topic) => Some(topic),
@@ -235,7 +238,7 @@ impl OtherBroker {
         }
     }
 
-    /// What came of its messages.
+    /// The counters of published, processed, dropped and dead-lettered messages.
     pub fn metrics(&self) -> &OtherBrokerMetrics {
         &self.metrics
     }

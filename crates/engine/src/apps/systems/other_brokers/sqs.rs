@@ -8,11 +8,11 @@ use crate::base::{Micros, Random};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-/// How far a FIFO queue looks for a message whose group is free.
+/// The number of messages that a FIFO queue scans for one whose message group is not blocked.
 const LOOK_AHEAD: usize = 256;
 /// A standard queue delivers one of this many oldest messages. AWS promises no order, and gives no metric.
 const UNORDERED: usize = 3;
-/// The sends that a FIFO queue takes in one second.
+/// The maximum number of sends per second that a FIFO queue accepts.
 const FIFO_RATE: u32 = 300;
 
 #[derive(Debug, Clone)]
@@ -22,28 +22,28 @@ struct SqsMessage<T> {
     group: Option<Arc<str>>,
     arrival: u64,
     receives: u32,
-    /// When it can be received next.
+    /// The time at which the message becomes visible, and so can be received.
     visible_us: Micros,
 }
 
-/// A queue of SQS. Consumers ask it for one message at a time. It does not know whether they live.
+/// An SQS queue. Consumers request one message at a time, and the queue does not know whether they are alive.
 #[derive(Debug, Clone)]
 pub(super) struct SqsQueue<T> {
     is_fifo: bool,
     visibility_timeout_us: Micros,
-    /// 0 is no limit.
+    /// The number of receives after which a message becomes a dead letter; 0 means no limit.
     max_receive_count: u32,
     in_flight_max: usize,
-    /// By arrival.
+    /// The visible messages, in order of arrival.
     ready: VecDeque<SqsMessage<T>>,
-    /// Messages whose delay is not over, by its end.
+    /// The messages whose delivery delay is not over, ordered by the end of the delay.
     delayed: VecDeque<SqsMessage<T>>,
     hidden: BTreeMap<DeliveryTag, SqsMessage<T>>,
-    /// The groups with a hidden message.
+    /// The message groups that are blocked because one of their messages is in flight.
     busy_groups: BTreeSet<Arc<str>>,
     arrivals: u64,
     last_tag: DeliveryTag,
-    /// The second that is counted, and its sends.
+    /// The current second and the number of sends in it, for the rate limit of a FIFO queue.
     second: (u64, u32),
     random: Random,
     notices: Vec<BrokerNotice<T>>,
@@ -68,7 +68,7 @@ impl<T: Copy> SqsQueue<T> {
         }
     }
 
-    /// A message that comes back takes its old place.
+    /// Makes a message visible, in order of arrival. So a returned message gets its old position.
     fn show(&mut self, message: SqsMessage<T>) {
         let index = self.ready.partition_point(|other| other.arrival < message.arrival);
         self.ready.insert(index, message);
@@ -82,7 +82,7 @@ impl<T: Copy> SqsQueue<T> {
         Some(message)
     }
 
-    /// The place of the next message to deliver.
+    /// Returns the index in `ready` of the next message to deliver, or `None` if none can be delivered now.
     fn choose(&mut self) -> Option<usize> {
         if self.ready.is_empty() || self.hidden.len() >= self.in_flight_max {
             return None;

@@ -153,7 +153,7 @@ impl Consumer {
         modern.is_full = false;
         if let Some(target) = answer.assignment {
             let owned = self.fetcher.owned.iter().map(|owned| owned.id);
-            // A member that joins takes over its assignment even if it is empty.
+            // A joining member reconciles its assignment even if it is empty.
             let is_news = modern.state == State::Joining || !owned.eq(target.iter().copied());
             modern.target = target;
             modern.state = if is_news { State::Reconciling } else { State::Stable };

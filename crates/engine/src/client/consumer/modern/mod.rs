@@ -1,10 +1,10 @@
 //! The client's side of the consumer group protocol (KIP-848; `ConsumerMembershipManager`,
 //! `ConsumerHeartbeatRequestManager`).
 //!
-//! There is one request, the heartbeat, and the coordinator assigns the partitions. The next `poll()` takes the
-//! assignment over (`reconcile`): it revokes partitions that are no longer assigned, and starts to read new ones. The
-//! others are read without a pause. The next heartbeat acknowledges the assignment, and is sent immediately. A fenced
-//! member loses all its partitions and joins again.
+//! There is one request, the heartbeat, and the coordinator assigns the partitions. The next `poll()` applies the
+//! assignment (`reconcile`): it revokes partitions that are no longer assigned, and starts to read new ones. The others
+//! are read without a pause. The next heartbeat acknowledges the assignment, and is sent immediately. A fenced member
+//! loses all its partitions and joins again.
 
 mod heartbeat;
 mod reconcile;
@@ -20,41 +20,43 @@ pub enum Protocol {
     /// JoinGroup and SyncGroup: all members join again, and one of them assigns the partitions.
     #[default]
     Classic,
-    /// KIP-848: the coordinator assigns the partitions, and each member takes over its own independently.
+    /// KIP-848: the coordinator assigns the partitions, and each member reconciles its own assignment independently.
     Consumer,
-    /// KIP-1071: the same for the tasks of Kafka Streams. It is played with the requests of KIP-848.
+    /// KIP-1071: the coordinator assigns the tasks of Kafka Streams. The simulation uses the requests of KIP-848 for
+    /// this.
     Streams,
 }
 
 /// A member's state (`org.apache.kafka.clients.consumer.internals.MemberState`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
-    /// Not in the group, and not joining yet.
+    /// The member is not in the group, and is not joining yet.
     Unsubscribed,
-    /// Is about to join, or waits for the response.
+    /// The member is about to join, or waits for the response.
     Joining,
-    /// Has received an assignment that the next `poll()` takes over.
+    /// The member has received an assignment, which the next `poll()` applies.
     Reconciling,
-    /// Has taken over the assignment, and is about to acknowledge it.
+    /// The member has applied its assignment, and is about to acknowledge it.
     Acknowledging,
-    /// Has taken over and acknowledged its assignment.
+    /// The member has applied and acknowledged its assignment.
     Stable,
-    /// Was fenced by the coordinator: the next `poll()` drops all partitions and joins again.
+    /// The coordinator has fenced the member. The next `poll()` drops all partitions and joins again.
     Fenced,
-    /// Has left, because the application does not poll: the next `poll()` drops all partitions and joins again.
+    /// The member has left because the application did not poll in time. The next `poll()` drops all partitions and
+    /// joins again.
     Stale,
-    /// Has left permanently.
+    /// The member has left the group permanently.
     Left,
 }
 
-/// The part of a membership that only this protocol has. The member id, the epoch and the round are in the same fields
-/// as with the classic protocol.
+/// The membership state that only the consumer protocol (KIP-848) has. The member id, the epoch and the assignment
+/// round are in `Membership`, as with the classic protocol.
 #[derive(Debug, Clone)]
 pub(super) struct Modern {
     pub(super) state: State,
     /// The partitions that the coordinator has assigned.
     target: Arc<[PartitionId]>,
-    /// The owned partitions in the last heartbeat.
+    /// The owned partitions as of the last heartbeat that was sent.
     told: Option<Arc<[PartitionId]>>,
     /// Whether the next heartbeat contains all fields.
     pub(super) is_full: bool,
@@ -98,8 +100,8 @@ impl Modern {
 }
 
 impl Consumer {
-    /// Called by `poll()`: joins, drops lost partitions, and takes over the assignment. Returns whether records can be
-    /// read.
+    /// Runs the group phase of `poll()` for the consumer protocol: joins, drops lost partitions, and applies a new
+    /// assignment. Returns whether records can be read.
     pub(super) fn poll_modern(&mut self, ctx: &mut Ctx) -> bool {
         match self.modern.as_ref().map(|modern| modern.state) {
             Some(State::Unsubscribed) => self.join_modern(ctx),

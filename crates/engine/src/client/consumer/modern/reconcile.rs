@@ -1,4 +1,4 @@
-//! Takes over the coordinator's assignment (`AbstractMembershipManager.maybeReconcile`).
+//! Reconciles a member's partitions with the coordinator's assignment (`AbstractMembershipManager.maybeReconcile`).
 
 use super::State;
 use crate::client::consumer::Consumer;

@@ -84,7 +84,7 @@ const TIMES_31: ByKey = hashed(Algorithm::Times31, Sign::Unsigned);
 const SHA1: ByKey = hashed(Algorithm::Sha1, Sign::Unsigned);
 const IGNORED: ByKey = ByKey::Ignored;
 
-/// For clients without a partitioner: the application chooses the partition.
+/// The only setting of clients without a partitioner: the application chooses the partition.
 const CALLER: ClientSetting = own("default", "", ByKey::ByApplication, ByApplication);
 
 /// All libraries, in the order of the measurements.

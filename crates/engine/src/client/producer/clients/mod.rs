@@ -22,7 +22,7 @@ pub struct Library {
     pub version: &'static str,
     /// Whether the library sends through librdkafka, and so has all of librdkafka's settings.
     pub has_librdkafka: bool,
-    /// Partitioner settings of the library, the default first.
+    /// The library's ways to select a partitioner, the default first.
     pub settings: &'static [ClientSetting],
 }
 
@@ -33,17 +33,17 @@ pub struct ClientSetting {
     pub text: &'static str,
     /// The partitioner that the setting selects.
     pub partitioner: NamedPartitioner,
-    /// `false` if the setting was not measured but read in the client's source. Such a setting is listed because it
-    /// agrees with Java.
+    /// Whether the setting was measured on a real broker. If not, it was read in the client's source, and is listed
+    /// because it hashes keys as Java does.
     pub is_measured: bool,
 }
 
-/// A client with one of its settings.
+/// A client library together with one of its partitioner settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Client {
-    /// The client library.
     pub library: &'static Library,
-    /// One of the library's settings.
+    /// The partitioner setting that the client uses.
     pub setting: &'static ClientSetting,
 }
 
@@ -79,16 +79,17 @@ impl Client {
         self.setting.partitioner
     }
 
-    /// For which numbers of partitions this client puts every key on the same partition as the Java client. `None` if
-    /// the key does not decide.
+    /// Returns the partition counts for which this client puts every key on the same partition as the Java client.
+    /// `None` if this client does not hash keys.
     #[must_use]
     pub fn agreement_with_java(self) -> Option<HashAgreement> {
         let hash = self.partitioner().by_key.hash()?;
         Some(hash.agreement(KeyHash::JAVA))
     }
 
-    /// The setting with which this client puts every key on the same partition as Java's, or `None` if there is none.
-    /// Of several, prefers the one that treats records without a key as this client does, or at least spreads them.
+    /// Returns this client with a setting that puts every key on the same partition as Java's client, or `None` if
+    /// there is none. Prefers a setting that treats records without a key as this client does, or at least spreads
+    /// them.
     #[must_use]
     pub fn to_agree_with_java(self) -> Option<Self> {
         let is_own = |other: &Self| std::ptr::eq(other.library, self.library);

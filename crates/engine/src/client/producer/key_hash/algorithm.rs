@@ -12,13 +12,13 @@ const CRC32: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 /// A hash function.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Algorithm {
-    /// [`murmur2`].
+    /// The hash of Java's client, [`murmur2`].
     Murmur2,
     /// murmur2 in JavaScript's numbers, which lose the lowest bits of large products: kafkajs 1.x.
     Murmur2InDoubles,
-    /// [`crc32`].
+    /// The default hash of librdkafka, [`crc32`].
     Crc32,
-    /// [`fnv1a`].
+    /// The default hash of sarama, [`fnv1a`].
     Fnv1a,
     /// xxHash with 32 bits and the seed 0: the `kafka` crate.
     XxHash32,

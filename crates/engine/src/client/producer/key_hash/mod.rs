@@ -16,10 +16,10 @@ use crate::base::murmur2::to_positive;
 
 /// A rule that turns a key into a partition: a hash function and the treatment of the hash's sign bit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[allow(missing_docs)] // Plain data.
 pub struct KeyHash {
-    /// The hash function.
     pub algorithm: Algorithm,
-    /// Treatment of the highest of the hash's 32 bits.
+    /// How the sign bit of the 32-bit hash is treated.
     pub sign: Sign,
     /// Whether an empty key is treated like no key.
     pub skips_empty: bool,
@@ -32,12 +32,12 @@ pub enum Sign {
     Dropped,
     /// The hash is an unsigned number.
     Unsigned,
-    /// The hash is a signed number, and the sign of the remainder is dropped, so that −5 and 5 are equal.
+    /// The hash is a signed number, and the sign of the remainder is dropped, so that −5 and 5 give the same partition.
     Absolute,
 }
 
 impl Sign {
-    /// Returns the dividend for the division by the number of partitions.
+    /// Applies this treatment of the sign bit to `hash`. The result modulo the partition count is the partition.
     #[must_use]
     pub fn of(self, hash: u32) -> u32 {
         match self {
@@ -50,21 +50,21 @@ impl Sign {
     }
 }
 
-/// Numbers of partitions for which two rules agree about every key that is not empty.
+/// The partition counts for which two hash rules put every non-empty key on the same partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum HashAgreement {
-    /// Any number of partitions.
+    /// The rules agree for any partition count.
     Always,
-    /// 1, 2, 4, 8, 16 and so on. The highest bit has no effect there.
+    /// The rules agree for 1, 2, 4, 8, 16 partitions and so on, where the sign bit has no effect.
     PowersOfTwo,
-    /// 1 or 2 partitions. Whether a number is odd does not depend on its sign.
+    /// The rules agree for 1 or 2 partitions, because a number's parity does not depend on its sign.
     UpToTwo,
-    /// 1 partition only.
+    /// The rules agree only for a single partition.
     Never,
 }
 
 impl HashAgreement {
-    /// Returns whether the two rules agree for that number of partitions.
+    /// Returns whether the two hash rules put every non-empty key on the same partition, given this partition count.
     #[must_use]
     pub fn holds_with(self, partitions: u32) -> bool {
         match self {
@@ -125,7 +125,7 @@ impl KeyHash {
         })
     }
 
-    /// Numbers of partitions for which the two rules agree about every key except the empty one.
+    /// Returns the partition counts for which the two rules put every non-empty key on the same partition.
     #[must_use]
     pub fn agreement(self, other: Self) -> HashAgreement {
         if self.algorithm != other.algorithm {

@@ -2,9 +2,11 @@
 
 use super::Reachable;
 
-/// Keeps a partition until 64 KiB were sent to it (`UniformBytesPartitioner(64 << 10, true, true, nil)`).
+/// franz-go's sticky partitioner: keeps a partition until 64 KiB were sent to it (`UniformBytesPartitioner(64 << 10,
+/// true, true, nil)`).
 ///
-/// Similar to KIP-794, but counts records rather than batches, and does not wait for the end of a batch.
+/// Similar to KIP-794, but counts the bytes of records rather than of batches, and does not wait for the end of a
+/// batch.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ByteSticky {
     current: Option<u32>,

@@ -10,14 +10,14 @@ const LINGER_US: Micros = 10_000;
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct IntervalSticky {
     current: Option<(u32, Micros)>,
-    /// The last partition that could be kept.
+    /// The last sticky partition whose leader was connected.
     kept: Option<u32>,
 }
 
 impl IntervalSticky {
-    /// Returns the partition for the next record, and whether it is kept from now on and was not kept before. Draws
-    /// another partition after the interval, or if the current one cannot be kept because it has no leader or its
-    /// leader is not connected yet. So the first records of a new producer are scattered.
+    /// Returns the partition for the next record, and whether it has just become the sticky partition. Picks a random
+    /// partition after the interval, or if the current one has no leader or its leader is not connected yet. So the
+    /// first records of a new producer are scattered.
     pub(super) fn partition(
         &mut self,
         topic: Reachable,
@@ -42,7 +42,7 @@ impl IntervalSticky {
     }
 }
 
-/// Draws any partition. If that one has no leader, draws once more and accepts the result
+/// Picks a random partition. If that one has no leader, picks once more and accepts the result
 /// (`rd_kafka_msg_partitioner_random`).
 fn draw(topic: Reachable, random: &mut Random) -> u32 {
     let drawn = random.below(topic.partitions);

@@ -7,8 +7,8 @@ pub(super) struct LeastBytes {
 }
 
 impl LeastBytes {
-    /// Returns the partition with the fewest bytes, the first of several. All counts restart at 0 when the topic gets
-    /// more partitions.
+    /// Returns the first partition with the fewest bytes, and adds `record_bytes` to its count. All counts restart at 0
+    /// when the topic gets more partitions.
     pub(super) fn partition(&mut self, record_bytes: u32, partitions: u32) -> Option<u32> {
         if self.bytes.len() != partitions as usize {
             self.bytes = vec![0; partitions as usize];

@@ -20,12 +20,12 @@ use least_bytes::LeastBytes;
 use round_robin::RoundRobin;
 use sticky_cache::StickyCache;
 
-/// The topic according to the producer's metadata.
+/// The input of a partitioner: the topic's partitions and which have a leader, according to the producer's metadata.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Reachable<'m> {
     /// Partitions with a leader.
     pub(super) available: &'m [u32],
-    /// Number of all partitions.
+    /// The number of partitions, with or without a leader.
     pub(super) partitions: u32,
 }
 
@@ -47,9 +47,9 @@ pub(super) struct Unplaced {
 pub(super) enum Choice {
     /// The accumulator's current sticky partition (`RecordMetadata.UNKNOWN_PARTITION`).
     Sticky,
-    /// This partition.
+    /// The record goes to this partition.
     Partition(u32),
-    /// This partition, which is also the new sticky partition.
+    /// The record goes to this partition, which becomes the new sticky partition.
     Moved(u32),
 }
 
@@ -64,8 +64,8 @@ pub(super) struct Partitioner {
     ignore_keys: bool,
     sticky: StickyPartition,
     load: LoadStats,
-    /// Lengths of the queues, and the number of all queues of the topic. The load statistics are computed from them
-    /// before their next use.
+    /// The batch queues as (partition, length). The load statistics are rebuilt from them lazily, before their next
+    /// use.
     queues: Vec<(u32, u32)>,
     queues_of_topic: usize,
     is_weighed: bool,
@@ -162,12 +162,13 @@ impl Partitioner {
                 let hash = self.class.by_key().hash()?;
                 hash.partition(b"", topic.partitions).map(Choice::Partition)
             }
-            // Such a record was rejected earlier, or the application has already chosen its partition.
+            // A record without a key was rejected earlier, or the application has already chosen its partition.
             Keyless::Refused | Keyless::ByApplication => None,
         }
     }
 
-    /// Partition by key: the hash over *all* partitions, with or without a leader. `None` if the key does not decide.
+    /// Returns the key's hash modulo the number of *all* partitions, with or without a leader. `None` if the key does
+    /// not decide the partition.
     #[inline(always)]
     pub(super) fn by_key(&self, key: Option<KeyId>, partitions: u32, dictionary: &Dictionary) -> Option<u32> {
         let key = key.filter(|_| !self.ignore_keys)?;
@@ -197,7 +198,8 @@ impl Partitioner {
             .current(|| next_partition(random.int(), load, topic.available, topic.partitions))
     }
 
-    /// Counts bytes appended to the sticky partition. Returns whether another one was drawn.
+    /// Counts bytes appended to the sticky partition. Returns whether the partitioner switched to a new sticky
+    /// partition.
     pub(super) fn appended(&mut self, bytes: u32, all_full: bool, random: &mut Random, topic: Reachable) -> bool {
         self.weigh();
         let load = &self.load;
@@ -206,9 +208,8 @@ impl Partitioner {
         })
     }
 
-    /// Stores the queue lengths, which are the weights of the partitions for the next record without a key (KIP-794).
-    /// `read` writes the lengths and returns the number of all queues of the topic, or `None` to keep the stored
-    /// lengths.
+    /// Stores the queue lengths, which weight the partitions for the next record without a key (KIP-794). `read` fills
+    /// in the lengths and returns the topic's total number of queues, or `None` to keep the stored lengths.
     pub(super) fn note_queues(&mut self, read: impl FnOnce(&mut Vec<(u32, u32)>) -> Option<usize>) {
         if let Some(queues_of_topic) = read(&mut self.queues) {
             (self.queues_of_topic, self.is_weighed) = (queues_of_topic, false);
@@ -223,7 +224,7 @@ impl Partitioner {
     }
 }
 
-/// Converts a kept partition, and whether it is a new one, to a [`Choice`].
+/// Converts a sticky partition, and whether it has just changed, to a [`Choice`].
 fn stuck(kept: Option<(u32, bool)>) -> Option<Choice> {
     let (partition, moved) = kept?;
     Some(if moved {

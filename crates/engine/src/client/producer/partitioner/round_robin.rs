@@ -1,4 +1,4 @@
-//! Round robin.
+//! The round-robin partitioner.
 
 use super::Reachable;
 use crate::base::Random;

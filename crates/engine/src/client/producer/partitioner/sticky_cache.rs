@@ -11,7 +11,7 @@ pub(super) struct StickyCache {
 }
 
 impl StickyCache {
-    /// Returns the current partition. The first call draws it.
+    /// Returns the sticky partition. The first call picks it at random.
     pub(super) fn partition(&mut self, topic: Reachable, random: &mut Random) -> Option<u32> {
         if self.current.is_none() {
             self.current = next(None, topic, random);
@@ -30,7 +30,7 @@ impl StickyCache {
     }
 }
 
-/// `StickyPartitionCache.nextPartition`
+/// Picks a random partition, other than `old` if at least two have a leader (`StickyPartitionCache.nextPartition`).
 fn next(old: Option<u32>, topic: Reachable, random: &mut Random) -> Option<u32> {
     let mut draw = || to_positive(random.int());
     match *topic.available {

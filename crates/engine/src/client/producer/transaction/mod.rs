@@ -1,5 +1,5 @@
-//! The transactions of a producer (`TransactionManager`): its state, and the calls that change it. `requests` has what
-//! the sender does for them, and `source` an application that writes in transactions.
+//! The transactions of a producer (`TransactionManager`): their state, and the calls that change it. The module
+//! `requests` sends their requests, and `source` is an application that writes in transactions.
 
 mod requests;
 mod source;
@@ -17,7 +17,7 @@ use crate::wire::{OffsetCommitRequest, TransactionalId};
 use std::mem::discriminant;
 
 table! {
-    /// `TransactionManager.State`.
+    /// The state of a transactional producer (`TransactionManager.State`).
     #[derive(Default)]
     pub enum ProducerTransactionState {
         /// Before `initTransactions()`.
@@ -46,20 +46,21 @@ use partitura_format::table;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Transactions {
     id: TransactionalId,
-    /// The id of the producer that the application opens next, if that is another one.
+    /// The `transactional.id` of the producer that the application opens next, if it differs from `id`.
     next_id: Option<TransactionalId>,
     state: State,
-    /// The reason for an error state.
+    /// The exception that put the producer into an error state.
     error: Option<Exception>,
-    /// Whether it speaks `transaction.version` 2. That is decided when it gets an epoch from InitProducerId.
+    /// Whether the producer uses `transaction.version` 2. Decided when InitProducerId gives it an epoch.
     bumps_epoch: bool,
-    /// The partitions that it may write to, by their index in the producer.
+    /// The partitions that are part of the transaction, by their index in the producer.
     partitions: Vec<u32>,
-    /// Partitions that the coordinator has to add first, before `transaction.version` 2.
+    /// The partitions that still need an AddPartitionsToTxn. Only used before `transaction.version` 2.
     unadded: Vec<u32>,
-    /// Whether the coordinator may know of the transaction. If not, it ends without a request.
+    /// Whether the coordinator may know of the transaction. If not, the transaction ends without an EndTxn.
     is_started: bool,
-    /// Offsets on their way, and whether their group's partition has been added.
+    /// The pending offset commit of the transaction, and whether the group's offsets partition has been added to the
+    /// transaction.
     offsets: Option<(Box<OffsetCommitRequest>, bool)>,
     /// Whether a batch has failed, so that only a new epoch makes the sequence numbers safe again (KIP-360).
     needs_new_epoch: bool,
@@ -69,13 +70,14 @@ pub(super) struct Transactions {
     retry_alarm: Alarm,
 }
 
-/// The call that the application waits for.
+/// A blocking producer call that the application waits for, such as a commit or a flush.
 #[derive(Debug, Clone)]
 pub(super) struct Calling {
     call: ProducerCall,
-    /// The end of `max.block.ms`; `None` after it has thrown. The work continues, and only the same call may follow.
+    /// The call's deadline from `max.block.ms`. `None` once the call has timed out: its work continues, and the
+    /// application may only repeat the same call.
     until_us: Option<Micros>,
-    /// The result of work that ended after the timeout.
+    /// The result of a call that finished after its timeout, kept until the application repeats the call.
     result: Option<Result<(), Thrown>>,
 }
 
@@ -84,7 +86,7 @@ impl Transactions {
         Self { id, ..Self::default() }
     }
 
-    /// `maybeFailWithError`.
+    /// Returns the exception to throw if the producer is in an error state (`maybeFailWithError`).
     fn check(&self) -> Result<(), Thrown> {
         let Some(error) = self.error else { return Ok(()) };
         let is_fenced = matches!(
@@ -107,7 +109,8 @@ impl Transactions {
         Ok(())
     }
 
-    /// Starts the work for a call. Returns whether the application has to wait for it.
+    /// Makes the state transition for a call. Returns whether the call blocks, or the exception if the current state
+    /// does not allow it.
     fn start(&mut self, call: &ProducerCall) -> Result<bool, Thrown> {
         match call {
             ProducerCall::Init => self.transition(State::Uninitialized, State::Initializing)?,
@@ -146,7 +149,8 @@ impl Transactions {
 }
 
 impl Producer {
-    /// Makes a call. Its result goes to the application when it is there.
+    /// Starts a call of the producer API, such as a commit or a flush. The application gets the result when the call
+    /// completes.
     pub(super) fn call(&mut self, call: ProducerCall, ctx: &mut Ctx) {
         let call = match (call, self.transaction()) {
             (ProducerCall::Close, Some((_, State::InTransaction | State::AbortableError))) => ProducerCall::Abort,
@@ -209,7 +213,8 @@ impl Producer {
         }
     }
 
-    /// Ends the call that the application waits for.
+    /// Completes the blocking call and reports its result to the application. If the call has timed out, keeps the
+    /// result for its retry.
     fn finish_call(&mut self, result: Result<(), Thrown>, ctx: &mut Ctx) {
         match self.calling.take() {
             Some(calling) if calling.until_us.is_some() => self.tell_application(calling.call, result, ctx),
@@ -266,7 +271,8 @@ impl Producer {
         }
     }
 
-    /// Replaces the state by that of a new producer, once the old one has nothing in flight.
+    /// Handles a pending `Reopen` call: resets the state to that of a new producer, once the old one has nothing in
+    /// flight.
     fn reopen(&mut self) {
         let is_asked = self
             .calling
@@ -313,7 +319,7 @@ impl Producer {
                 &mut transactions.unadded
             };
             list.push(partition);
-            // Batches may have waited for this.
+            // Batches may have been waiting for their partition to be added.
             self.sender.wake(ctx);
         }
         allowed
@@ -324,6 +330,7 @@ impl Producer {
         let Some(transactions) = &mut self.transactions else {
             return;
         };
+        // With `transaction.version` 2, the abort bumps the epoch anyway.
         transactions.needs_new_epoch = !transactions.bumps_epoch;
         let is_fatal = matches!(
             error,
@@ -365,14 +372,15 @@ impl Producer {
         }
     }
 
-    /// The producer id and the epoch that it writes with. A fenced producer keeps those that it had.
+    /// The producer id and epoch that the producer writes with, or `None` until they are assigned. A fenced producer
+    /// keeps its stale ones.
     #[must_use]
     pub fn producer_epoch(&self) -> Option<(ProducerId, ProducerEpoch)> {
         let identity = self.idempotence.identity()?;
         Some((identity.producer_id, identity.epoch))
     }
 
-    /// The `transactional.id` and the state, if it has transactions.
+    /// The producer's `transactional.id` and transaction state. `None` if the producer is not transactional.
     #[must_use]
     pub fn transaction(&self) -> Option<(&TransactionalId, ProducerTransactionState)> {
         self.transactions

@@ -13,18 +13,19 @@ use crate::wire::{
     ResourceType, ResponseBody, Transactional, TransactionalCommitRequest,
 };
 
-/// The request in flight.
+/// The transactional request that is in flight. There is at most one.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TransactionRequest {
     pub(super) correlation: u32,
-    /// The place of its coordinator in [`Transactions::coordinators`].
+    /// The index of the request's coordinator in [`Transactions::coordinators`].
     coordinator: usize,
-    /// Number of partitions that it adds.
+    /// The number of partitions that the request adds to the transaction.
     adds: usize,
 }
 
 impl Producer {
-    /// The producer as transactional requests name it.
+    /// The transactional id, producer id and epoch that transactional requests carry. `None` if the producer is not
+    /// transactional or has no producer id yet.
     pub(in crate::client::producer) fn transactional(&self) -> Option<Transactional> {
         let (transactions, identity) = (self.transactions.as_ref()?, self.idempotence.identity()?);
         Some(Transactional {
@@ -54,7 +55,7 @@ impl Producer {
         }
     }
 
-    /// Fails the batches that wait, once the transaction cannot commit (`RecordAccumulator.abortUndrainedBatches`).
+    /// Fails all queued batches if the transaction can no longer commit (`RecordAccumulator.abortUndrainedBatches`).
     fn drop_doomed_batches(&mut self, ctx: &mut Ctx) {
         let Some(transactions) = self.transactions.as_ref().filter(|own| own.is_doomed()) else {
             return;
@@ -111,7 +112,7 @@ impl Producer {
         })
     }
 
-    /// Sends a request to its coordinator, or first asks which broker that is.
+    /// Sends a request to its coordinator, or a FindCoordinator first if the coordinator is unknown.
     fn send_to_coordinator(&mut self, body: RequestBody, ctx: &mut Ctx) {
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
@@ -160,7 +161,8 @@ impl Producer {
         }
     }
 
-    /// Handles the end of a request; without a body, the request was lost. Ignores other requests.
+    /// Handles the response to the transactional request in flight, and ignores any other. `body` is `None` if the
+    /// request was lost.
     #[inline(never)]
     pub(in crate::client::producer) fn on_transaction_response(
         &mut self,
@@ -182,13 +184,13 @@ impl Producer {
             }
             // A request that was lost may have added partitions.
             transactions.is_started |= body.is_none() && asked.adds > 0;
-            // The producer waits `retry.backoff.ms` each time; the pause does not grow.
+            // The producer waits `retry.backoff.ms` each time; the backoff does not grow.
             coordinator.succeeded();
             coordinator.back_off(&self.requests, ctx);
             return;
         }
         if error.is_refusal() {
-            // An application that tries again must not do so at once.
+            // Backs off, so that an application that retries does not spin.
             coordinator.back_off(&self.requests, ctx);
         }
         match body {
@@ -209,7 +211,7 @@ impl Producer {
         }
     }
 
-    /// The right whose lack gives the transaction this error.
+    /// Returns the missing permission behind a transaction's authorization error. `None` for other errors.
     pub(in crate::client::producer) fn permission_of_transaction(
         &self,
         error: ErrorCode,
@@ -249,7 +251,8 @@ impl Producer {
                     transactions.needs_new_epoch = false;
                     ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
                 }
-                // The cluster was upgraded. The new protocol begins with a new epoch (`maybeUpdateTransactionV2Enabled`).
+                // The cluster was upgraded to `transaction.version` 2, which begins with a new epoch
+                // (`maybeUpdateTransactionV2Enabled`).
                 transactions.needs_new_epoch |= next.bumps_epoch && !transactions.bumps_epoch;
                 self.idempotence.set_identity(Identity { producer_id, epoch });
                 self.complete_transaction(ctx);
@@ -271,7 +274,8 @@ impl Producer {
         }
     }
 
-    /// `resetTransactionState`.
+    /// Resets the transaction's state and completes the blocking call, unless the producer needs a new epoch first
+    /// (`resetTransactionState`).
     fn complete_transaction(&mut self, ctx: &mut Ctx) {
         let Some(transactions) = self.transactions.as_deref_mut() else {
             return;
@@ -287,7 +291,7 @@ impl Producer {
 }
 
 impl Transactions {
-    /// The exception for an error of a coordinator, and whether it is fatal.
+    /// Maps a coordinator's error code to the exception that the application gets, and whether it is fatal.
     fn exception_for(&self, api: Api, error: ErrorCode) -> (Exception, bool) {
         match error {
             ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => {

@@ -1,5 +1,5 @@
-//! An application that sends its records in transactions: it commits some time after the first record of each, and
-//! begins the next one at once. Without that time, a person makes the calls.
+//! An application that sends its records in transactions: it commits `transaction.interval.ms` after the first record
+//! of each, and begins the next one at once. With an interval of 0, the user makes the calls.
 
 use super::State;
 use crate::client::producer::{Caller, Producer};
@@ -7,20 +7,20 @@ use crate::local_call::{ProducerCall, Thrown};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::wire::TransactionalId;
 
-/// The application's part of its transactions.
+/// The state of an application that writes in transactions.
 #[derive(Debug, Clone, Default)]
 pub(in crate::client::producer) struct TransactionalSource {
-    /// Whether its only thread is in a call, so that it cannot send.
+    /// Whether the application's only thread is blocked in a producer call, so that it cannot send.
     pub(in crate::client::producer) is_calling: bool,
-    /// Whether the next record has only waited for that call. Its `max.block.ms` has not begun.
+    /// Whether the next record has only waited for a blocking producer call, so that its `max.block.ms` has not begun.
     pub(in crate::client::producer) has_queued: bool,
     commit_alarm: Alarm,
-    /// Calls of a person that wait for the thread.
+    /// Producer calls made by the user, queued until the application's thread is free.
     waiting: Vec<ProducerCall>,
 }
 
 impl Producer {
-    /// Makes a call for the application, after the one that is running.
+    /// Makes a producer call on the application's thread, or queues it if another call is running.
     pub(in crate::client::producer) fn call_for_source(&mut self, call: ProducerCall, ctx: &mut Ctx) {
         if self.source.is_calling {
             return self.source.waiting.push(call);
@@ -69,7 +69,8 @@ impl Producer {
         }
     }
 
-    /// Continues after a call. The records of a failed transaction are not sent again.
+    /// Continues the application after a producer call has returned or thrown. The records of a failed transaction are
+    /// not sent again.
     pub(in crate::client::producer) fn on_returned(
         &mut self,
         call: ProducerCall,
@@ -88,7 +89,7 @@ impl Producer {
             _ => (!self.source.waiting.is_empty()).then(|| self.source.waiting.remove(0)),
         };
         match next {
-            // A producer that Kafka never accepts would otherwise be opened again without a pause.
+            // Without a backoff, a producer that Kafka never accepts would be reopened in a busy loop.
             Some(ProducerCall::Reopen) => {
                 self.source.is_calling = true;
                 ctx.timer_in(self.config.retry_backoff_max_us, AppTimer::Reopen);

@@ -11,16 +11,17 @@ use crate::wire::{
 };
 use std::collections::VecDeque;
 
-/// Number of heartbeat times kept for the page.
+/// The number of heartbeat times that are kept for the UI.
 const HEARTBEATS: usize = 9;
 /// Delay of the second heartbeat of a controlled shutdown.
 const SECOND_SHUT_DOWN_HEARTBEAT_US: Micros = 50_000;
-/// A broker stops after this time even without the controller's permission (`BrokerServer.shutdown`).
+/// The timeout of a controlled shutdown, after which the broker stops without the controller's permission
+/// (`BrokerServer.shutdown`).
 const SHUT_DOWN_US: Micros = 300_000_000;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Lifecycle {
-    /// Number of earlier processes.
+    /// The number of times that the broker has restarted.
     incarnations_before: u32,
     /// Broker epoch of the previous process, from its clean-shutdown file. `None` if it did not stop cleanly.
     previous_epoch: Option<BrokerEpoch>,
@@ -32,12 +33,12 @@ pub(super) struct Lifecycle {
     in_flight: Option<InFlight>,
     /// Time of the next registration or heartbeat. `None` while a response is awaited, or when none is due.
     pub(super) next_us: Option<Micros>,
-    /// Send the next heartbeat as soon as the response arrives.
+    /// Whether to send the next heartbeat as soon as the pending response arrives.
     hurries: bool,
     failures: u32,
     shut_down: Option<ShutDown>,
     alarm: Alarm,
-    /// Newest first.
+    /// The times of the last heartbeats, newest first.
     heartbeats_us: VecDeque<Micros>,
 }
 
@@ -45,9 +46,9 @@ pub(super) struct Lifecycle {
 struct ShutDown {
     because: EventId,
     by_us: Micros,
-    /// The controller has received the request to shut down.
+    /// Whether the controller has responded to a heartbeat that requests the shutdown.
     answered: bool,
-    /// The broker no longer waits for the controller.
+    /// Whether the broker has stopped waiting for the controller's permission.
     over: bool,
 }
 
@@ -55,14 +56,16 @@ impl Lifecycle {
     pub(super) fn restarted(&self, clean: bool) -> Self {
         Self {
             incarnations_before: self.incarnations_before + 1,
-            // A process that stops before it is registered writes −1 into that file (`BrokerServer.shutdown`).
+            // A process that stops before it is registered writes −1 into the clean-shutdown file
+            // (`BrokerServer.shutdown`).
             previous_epoch: self.registered_at.filter(|_| clean),
             heartbeats_us: self.heartbeats_us.clone(),
             ..Self::default()
         }
     }
 
-    /// The clean-shutdown file is lost with the log directories (`CleanShutdownFileHandler`).
+    /// Forgets the previous broker epoch, because the clean-shutdown file is lost with the log directories
+    /// (`CleanShutdownFileHandler`).
     pub(super) fn lose_disk(&mut self) {
         self.previous_epoch = None;
     }
@@ -163,7 +166,8 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// `resendExponentialBackoff`: from 100 ms up to the session timeout.
+    /// Schedules a retry of the registration or heartbeat, with an exponential backoff from 100 ms up to the session
+    /// timeout (`resendExponentialBackoff`).
     pub(super) fn communicate_after_failure(&mut self, ctx: &mut Ctx) {
         let most = self.config.session_timeout_us;
         let lifecycle = &mut self.controller.lifecycle;
@@ -256,8 +260,8 @@ impl Broker {
         }
     }
 
-    /// Reports without delay that the broker has applied its own registration, because then the controller may unfence
-    /// it.
+    /// Sends a heartbeat as soon as the broker has applied its own registration record, because the controller may then
+    /// unfence it.
     pub(super) fn say_when_caught_up(&mut self, ctx: &mut Ctx) {
         let lifecycle = &self.controller.lifecycle;
         let caught_up = lifecycle.registered_at.is_some_and(|at| self.image.offset > at);

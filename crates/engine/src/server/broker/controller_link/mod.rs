@@ -18,7 +18,7 @@ use lifecycle::Lifecycle;
 use observer::Observer;
 use std::sync::Arc;
 
-/// Pause before the next try (`NodeToControllerRequestThread.doWork`).
+/// The backoff before a request to a controller is retried (`NodeToControllerRequestThread.doWork`).
 const PAUSE_US: Micros = 100_000;
 
 #[derive(Debug, Clone)]
@@ -75,7 +75,7 @@ impl ControllerLink {
         }
     }
 
-    /// Without its disk the broker can no longer report a clean shutdown.
+    /// Handles the loss of the disk, after which the broker can no longer report a clean shutdown.
     pub(super) fn lose_disk(&mut self) {
         self.lifecycle.lose_disk();
     }
@@ -95,12 +95,11 @@ impl ControllerLink {
         self.lifecycle.is_fenced()
     }
 
-    /// Whether the broker is stopping.
     pub(super) fn is_shutting_down(&self) -> bool {
         self.lifecycle.is_shutting_down()
     }
 
-    /// The topics that the broker is creating by itself.
+    /// Returns the topics whose creation the broker itself has requested and is still waiting for.
     pub(super) fn creations(&self) -> impl Iterator<Item = &Arc<str>> {
         let own = self.asks.0.iter().filter(|ask| ask.client.is_none());
         own.filter_map(|ask| match &ask.body {
@@ -111,7 +110,7 @@ impl ControllerLink {
         })
     }
 
-    /// Stops forwarding the request of a closed connection.
+    /// Drops the forwarded request of a client whose connection has closed.
     pub(super) fn forget_client(&mut self, node: NodeId, channel: Channel) {
         let is_its = |client: ReplyTo| (client.node, client.channel) == (node, channel);
         self.asks.0.retain(|ask| !ask.client.is_some_and(is_its));
@@ -145,8 +144,9 @@ impl Broker {
         self.fetch_metadata_log(ctx);
     }
 
-    /// Returns the body of a controller's response. `None` if no request waits for it, if it goes to a client, or if it
-    /// is `NOT_CONTROLLER`, which leads to a retry.
+    /// Matches a controller's response to its request, and returns the body if the broker has to handle it. Returns
+    /// `None` if no request waits for it, if it is relayed to a client, or if it is `NOT_CONTROLLER`, which leads to a
+    /// retry.
     pub(super) fn awaited_from_controller(
         &mut self,
         from: NodeId,
@@ -206,7 +206,7 @@ impl Broker {
             controller.lifecycle.next_deadline(),
             controller.asks.next_deadline(),
         ];
-        // Overdue requests wait for an active controller, not for time.
+        // An overdue request is waiting for an active controller, so it needs no timer.
         if let Some(next) = moments.into_iter().flatten().filter(|at| *at > now).min() {
             self.controller.arm(next, ctx);
         }
@@ -219,18 +219,19 @@ impl Broker {
     }
 }
 
-/// Open requests. Few: each part of the broker has at most one, and so has each connection of a client.
+/// The pending requests to the active controller. There are few: at most one for each part of the broker and for each
+/// client connection.
 #[derive(Debug, Clone, Default)]
 struct Asks(Vec<Ask>);
 
 #[derive(Debug, Clone)]
 struct Ask {
     body: RequestBody,
-    /// The client whose request it is.
+    /// The client that the request is forwarded for; `None` for the broker's own request.
     client: Option<ReplyTo>,
     cause: EventId,
     in_flight: Option<InFlight>,
-    /// Earliest time to send it.
+    /// The earliest time at which to send the request.
     at: Micros,
 }
 
@@ -286,7 +287,7 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
-    /// Schedules lost requests again, after a pause.
+    /// Schedules a retry, after a backoff, of the in-flight requests that match `which`.
     fn ask_again(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
         let at = ctx.now() + PAUSE_US;
         let mut lost = false;

@@ -10,28 +10,29 @@ use std::sync::Arc;
 
 /// `controller.quorum.request.timeout.ms` and `controller.quorum.fetch.timeout.ms`.
 const FETCH_TIMEOUT_US: Micros = 2_000_000;
-/// Longest pause between two tries. The pause doubles from [`PAUSE_US`].
+/// The maximum backoff between metadata fetches. The backoff starts at [`PAUSE_US`] and doubles.
 const PAUSE_MAX_US: Micros = 250_000;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Observer {
     epoch: QuorumEpoch,
     leader: Option<NodeId>,
-    /// The leader did not answer, so another voter is asked.
+    /// Whether the last fetch from the leader failed, so that the next one goes to another voter.
     doubts: bool,
-    /// The last voter asked.
+    /// The voter that the last fetch went to.
     asked: Option<NodeId>,
     fetch: Option<InFlight>,
     retry_us: Micros,
     failures: u32,
     /// End offset and last epoch of the applied records.
     applied: (Offset, QuorumEpoch),
-    /// The delay before the next records is over (`broker.resign.delay.ms`).
+    /// Whether `broker.resign.delay.ms` has already been served for the next metadata records.
     has_waited: bool,
 }
 
 impl Observer {
-    /// The observer of the next process. Applied records may be on its disk.
+    /// Returns the observer after a restart. The applied offset is kept, because the broker may still have those
+    /// records on disk.
     pub(super) fn restarted(&self) -> Self {
         Self {
             applied: self.applied,
@@ -69,7 +70,7 @@ impl Observer {
         self.retry_us
     }
 
-    /// The leader, or a random voter if the leader is unknown or does not answer
+    /// Chooses the voter to fetch from: the leader, or a random voter if the leader is unknown or does not respond
     /// (`KafkaRaftClient.pollFollowerAsObserver`).
     fn whom_to_ask(&self, voters: &[NodeId], ctx: &mut Ctx) -> NodeId {
         if let Some(leader) = self.leader.filter(|_| !self.doubts) {
@@ -113,7 +114,8 @@ impl Broker {
         link.observer.fetch = Some(fetch);
     }
 
-    /// Gives up the fetch and tries again after a pause, perhaps with another voter.
+    /// Abandons the in-flight metadata fetch if it matches `which`, and retries after a backoff, perhaps with another
+    /// voter.
     pub(super) fn lose_metadata_fetch(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
         let observer = &mut self.controller.observer;
         let Some(lost) = observer.fetch.take_if(|fetch| which(fetch)) else {
@@ -142,7 +144,8 @@ impl Broker {
             self.controller.arm(retry_us, ctx);
         }
         let observer = &mut self.controller.observer;
-        // After a refusal by the leader another voter may know more. If it does not, the leader is asked again.
+        // After an error from the leader, another voter may know of a newer one. If it does not, the leader is tried
+        // again.
         observer.doubts = !served && !is_news && observer.leader == Some(from);
         if is_news && observer.leader.is_some() {
             self.on_active_controller_known(ctx);
@@ -153,9 +156,9 @@ impl Broker {
         self.fetch_metadata_log(ctx);
     }
 
-    /// Returns whether these records take a leadership away, and the broker is too busy to apply them now. It then
-    /// fetches them again after the delay. Kafka applies metadata in a thread of its own (`MetadataLoader`), and takes
-    /// writes meanwhile.
+    /// Starts `broker.resign.delay.ms` if these records take a leadership away from the broker, and returns whether it
+    /// did. The broker then fetches them again after the delay. This models a busy broker: Kafka applies metadata in a
+    /// separate thread (`MetadataLoader`), and accepts writes meanwhile.
     fn delays_resignation(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) -> bool {
         if self.config.resign_delay_us == 0 || std::mem::take(&mut self.controller.observer.has_waited) {
             return false;

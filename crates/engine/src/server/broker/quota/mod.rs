@@ -1,10 +1,10 @@
 //! Client quotas: how many bytes per second a client may produce or fetch at one broker (KIP-13, KIP-219).
 //!
-//! A quota belongs to a user, a `client.id` or both, and the one that fits best counts. Clients share it if they agree in
-//! those parts. Each broker measures a rate over `quota.window.num` samples of `quota.window.size.seconds`
-//! (`ClientQuotaManager`, `Rate`, `SampledStat`). A client over its quota is throttled, not rejected: it gets its
-//! response at once with `throttle_time_ms`, and the broker mutes its connection for that time. Followers have no
-//! quota.
+//! A quota belongs to a user, a `client.id` or both, and the most specific one applies. Clients share a quota if they
+//! have the same values for those parts. Each broker measures a rate over `quota.window.num` samples of
+//! `quota.window.size.seconds` (`ClientQuotaManager`, `Rate`, `SampledStat`). A client over its quota is throttled, not
+//! rejected: it gets its response at once with `throttle_time_ms`, and the broker mutes its connection for that time.
+//! Followers have no quota.
 
 mod rate;
 
@@ -16,7 +16,7 @@ use crate::wire::{Channel, FetchRequest, FetchResponse, Login, ProduceResponse, 
 use rate::{Rate, Window};
 use std::sync::Arc;
 
-/// The measured rates of clients. Bounded by the clients of a run.
+/// The byte rates that a broker measures for client quotas. The size is bounded by the number of clients in a run.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Quotas {
     /// The `client.id` in the last request of each connection that has one.
@@ -24,16 +24,18 @@ pub(super) struct Quotas {
     rates: ShortMap<(QuotaType, Sharers), Rate>,
 }
 
-/// Whose bytes are counted together (`ClientQuotaManager.quotaMetricTags`).
+/// Identifies the clients that share a quota, and whose bytes are counted together
+/// (`ClientQuotaManager.quotaMetricTags`).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Sharers {
     user: Option<Arc<str>>,
-    /// A simulated client without an id has its node. It stands for a real one whose id no other client has.
+    /// The `client.id`, if the quota is per id. A simulated client without one is identified by its node (`Err`), as if
+    /// it had a unique id.
     client_id: Option<Result<Arc<str>, NodeId>>,
 }
 
 impl Quotas {
-    /// Forgets the `client.id` of a real client's connection that is closed.
+    /// Forgets the `client.id` of a closed connection from a real client.
     pub(super) fn forget_socket(&mut self, client: NodeId, channel: Channel) {
         self.client_ids.remove(&(client, channel));
     }
@@ -60,7 +62,7 @@ impl Broker {
         own.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
     }
 
-    /// The quota of all ids. It is the last that counts.
+    /// The default quota for all client ids, in bytes per second. Applies only if no more specific quota matches.
     fn default_quota(&self, of: QuotaType) -> Option<u64> {
         let from_start = match of {
             QuotaType::Produce => self.config.producer_byte_rate,
@@ -78,7 +80,7 @@ impl Broker {
     }
 
     fn own_quota(&self, of: QuotaType, client: ReplyTo) -> Option<(&QuotaEntity, &u64)> {
-        // Most runs have no such quota, and need not look the client up.
+        // Most runs have no quotas for specific users or client ids, and can skip the lookup.
         if self.image.entity_quotas.is_empty() {
             return None;
         }
@@ -152,7 +154,8 @@ impl Broker {
         self.answer_throttled(to, ResponseBody::Fetch(response), throttle_ms, ctx);
     }
 
-    /// Limits a consumer's fetch to the quota of a whole window. A larger response would be throttled forever.
+    /// Returns the maximum bytes of a fetch. For a consumer they are capped at its quota for a whole window, because a
+    /// larger response would be throttled forever.
     pub(super) fn fetch_max_bytes(&self, client: ReplyTo, request: &FetchRequest) -> u32 {
         let quota = self.quota(QuotaType::Fetch, client).filter(|quota| *quota > 0);
         match (request.replica, quota) {

@@ -6,7 +6,7 @@
 
 use crate::server::broker::BrokerConfig;
 
-/// The settings of a measurement.
+/// The window over which a byte rate is measured: the number of samples and their length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Window {
     /// `quota.window.num`, including the current sample.
@@ -23,7 +23,8 @@ impl Window {
         }
     }
 
-    /// The most bytes that fit into the quota's full samples (`ClientQuotaManager.getMaxValueInQuotaWindow`).
+    /// Returns how many bytes a `quota` in bytes per second allows over the full samples of the window
+    /// (`ClientQuotaManager.getMaxValueInQuotaWindow`).
     pub(super) fn max_bytes(self, quota: u64) -> u64 {
         let full_ms = u128::from((self.samples - 1) * self.size_ms);
         u64::try_from(u128::from(quota) * full_ms / 1_000).unwrap_or(u64::MAX)
@@ -56,7 +57,7 @@ pub(super) struct Rate {
 }
 
 impl Rate {
-    /// `SampledStat.record`
+    /// Adds bytes to the current sample, after starting a new one if it has run its length (`SampledStat.record`).
     pub(super) fn record(&mut self, bytes: i64, window: Window, now_ms: u64) {
         if self.samples.is_empty() {
             self.samples.push(Sample::new(now_ms));
@@ -100,8 +101,8 @@ impl Rate {
     }
 }
 
-/// The time without traffic after which the rate equals the quota: (rate − quota) / quota × window, to the nearest
-/// millisecond.
+/// Returns how long a client must be silent for its rate to fall to the quota: (rate − quota) / quota × window, to the
+/// nearest millisecond.
 fn throttle_ms(bytes: u64, window_ms: u64, quota: u64) -> u64 {
     let quota = u128::from(quota.max(1));
     let over = (u128::from(bytes) * 1_000).saturating_sub(quota * u128::from(window_ms));

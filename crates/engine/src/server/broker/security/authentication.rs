@@ -1,4 +1,5 @@
-//! Authentication (`SaslServerAuthenticator`). The first request of a connection stands for the handshakes.
+//! Authentication (`SaslServerAuthenticator`). The handshakes are not simulated: the first request of a connection
+//! takes their place.
 
 use super::{Broker, Session};
 use crate::base::Micros;
@@ -8,8 +9,8 @@ use crate::wire::{AuthenticationFailure, Login, Proof, ResponseBody};
 use std::sync::Arc;
 
 impl Broker {
-    /// Checks the login, unless the connection has a session with it. So a new password, or a deleted user, does not
-    /// concern a connection that is open. Returns `None` if the client is refused.
+    /// Authenticates the client, unless the connection already has a valid session for this login. So changing a
+    /// password or deleting a user does not affect an open connection. Returns `None` if the client is refused.
     pub(super) fn authenticate(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
         let session = self.connections.session(to)?;
         if session

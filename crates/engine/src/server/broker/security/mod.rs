@@ -1,6 +1,7 @@
-//! A listener with `SASL_SSL`. A client authenticates once for each connection, and each of its requests is authorised.
+//! Authentication and authorization on a `SASL_SSL` listener. A client authenticates once per connection, and each of
+//! its requests is authorized.
 //!
-//! A request without a login is one of the cluster itself or of its operator, who are super users.
+//! A request without a login comes from the cluster itself or from its operator. Both are super users.
 
 mod authentication;
 mod request;
@@ -18,9 +19,9 @@ pub(super) struct Session {
     login: Arc<Login>,
     /// When the client must authenticate again (KIP-368).
     expires_us: Micros,
-    /// What was taken out of the request in progress. Its response gets an error for each.
+    /// The partitions that were denied and removed from the request in progress. The response gets an error for each.
     refused: Vec<RefusedPartition>,
-    /// The topics that the request in progress names, if it asks for metadata.
+    /// The missing topics that the Metadata request in progress names, but that the user may not create.
     topics: Arc<[Arc<str>]>,
 }
 

@@ -7,7 +7,8 @@ use crate::trace::{Fact, Permission};
 use crate::wire::{Acks, AclOperation, Need, RequestBody, ResourceType, ResponseBody};
 
 impl Broker {
-    /// Takes out of a request what its user may not do. Returns `None` if nothing is left, and the request is answered.
+    /// Authorizes a request, and returns it without the parts that the user is denied. If nothing is left, responds
+    /// with the error and returns `None`.
     pub(super) fn authorize(
         &mut self,
         to: ReplyTo,
@@ -38,7 +39,7 @@ impl Broker {
         for (place, &partition) in partitions.iter().enumerate() {
             let of_same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
             let error = of_request.or(of_same_topic.map(|before| before.error)).or_else(|| {
-                // The request itself finds out that a topic does not exist.
+                // An unknown topic is left to the request handler to report.
                 let name = &self.image.topics.get(&partition.topic)?.name;
                 let permission = Permission::on_topic(user, operation, partition.topic, ctx.dictionary());
                 (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(permission, ctx))
@@ -51,7 +52,7 @@ impl Broker {
         }
         let mut topics = [].into();
         if let RequestBody::TopicMetadata(names) = &mut body {
-            // The broker creates the missing ones among them.
+            // The broker auto-creates missing topics, so remove those that the user may not create.
             let may_create = |name: &str| {
                 let (operation, resource_type) = (AclOperation::Create, ResourceType::Topic);
                 let need = Need {
@@ -83,7 +84,7 @@ impl Broker {
         None
     }
 
-    /// Whether a part of the connection's request was refused.
+    /// Whether authorization denied any partition of the connection's current request.
     pub(in crate::server::broker) fn has_refused_part(&mut self, to: ReplyTo) -> bool {
         let session = self.connections.session(to).and_then(|session| session.as_ref());
         session.is_some_and(|session| !session.refused.is_empty())

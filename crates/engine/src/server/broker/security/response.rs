@@ -1,4 +1,4 @@
-//! Completes a response for a user: it gets the errors of refused partitions, and loses what the user may not see.
+//! Applies authorization to a response: adds the errors of denied partitions, and removes what the user may not see.
 
 use super::Broker;
 use crate::base::PartitionId;
@@ -7,7 +7,7 @@ use crate::wire::{AclOperation, MetadataImage, Permissions, ResourceType, Respon
 use std::sync::Arc;
 
 impl Broker {
-    /// Changes a response as the session of its connection demands.
+    /// Adds the errors of denied partitions to a response, and removes what the connection's user may not see.
     #[cold]
     #[inline(never)]
     pub(in crate::server::broker) fn complete_for_user(&mut self, to: ReplyTo, body: &mut ResponseBody) {

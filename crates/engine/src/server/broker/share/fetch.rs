@@ -67,8 +67,8 @@ impl Broker {
         self.answer(to, ResponseBody::ShareFetch(ShareFetchResponse { partitions }), ctx);
     }
 
-    /// Applies the acknowledgements, each partition's as a whole or not at all. Released records may complete other
-    /// members' fetches.
+    /// Applies the acknowledgements of a share fetch, atomically per partition, and returns each partition's result.
+    /// Released records may complete other members' fetches.
     fn hear_acknowledgements(
         &mut self,
         request: &mut ShareFetchRequest,
@@ -137,8 +137,8 @@ impl Broker {
         Err(ErrorCode::NotLeaderOrFollower)
     }
 
-    /// The group's state of a partition: cached, read from `ShareStates`, or new if the group has never read the
-    /// partition.
+    /// Returns a group's share state of a partition: cached, read from `ShareStates`, or new if the group has never
+    /// read the partition. Fails if this broker is not the leader.
     fn shared(
         &mut self,
         group: &GroupId,
@@ -269,7 +269,8 @@ impl Broker {
         }))
     }
 
-    /// Tries parked fetches again, because the partition has new records, released ones, or another leader.
+    /// Retries the parked share fetches of a partition, after it has got new records, released records or another
+    /// leader.
     pub(in crate::server::broker) fn complete_share_fetches(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         let mut index = 0;
         while let Some(parked) = self.sharing.parked.get(index) {
@@ -302,7 +303,7 @@ impl Broker {
         self.drain_held(ctx);
     }
 
-    /// Releases expired locks.
+    /// Releases the records whose acquisition locks have expired.
     pub(in crate::server::broker) fn on_share_locks(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         if !self.sharing.lock_alarm.rang(now) {
@@ -353,8 +354,9 @@ impl Broker {
         self.give_back(|shared| shared.release_member(member), false, ctx);
     }
 
-    /// Applies `how` to all partitions and completes fetches that wait for the released records. If the state cannot be
-    /// written it is dropped, unless `counts_unwritten` is set (`SharePartition.releaseAcquisitionLockOnTimeout`).
+    /// Releases records by applying `how` to each share partition, then completes the fetches that wait for them. A
+    /// share partition whose state cannot be persisted is dropped from the cache, unless `counts_unwritten` is set
+    /// (`SharePartition.releaseAcquisitionLockOnTimeout`).
     fn give_back(
         &mut self,
         how: impl Fn(&mut SharePartition) -> Vec<Transition>,
@@ -410,8 +412,8 @@ pub(super) fn note(partition: PartitionId, transitions: &[Transition], ctx: &mut
 }
 
 impl Broker {
-    /// Writes one letter per record given up, if the group has a dead-letter topic. A failed write loses the letter;
-    /// the record is given up anyway.
+    /// Writes a dead letter for each record that was rejected or delivered too often, if the group has a dead-letter
+    /// topic. If the write fails, the dead letter is lost, and the record is still not redelivered.
     pub(super) fn send_dead_letters(
         &self,
         group: &GroupId,

@@ -10,11 +10,12 @@ use crate::wire::{Channel, ShareConfig, ShareFetchRequest, ShareMember};
 /// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sharing {
-    /// The state of led partitions, by group (`SharePartitionManager.partitionCache`).
+    /// The share state of the partitions that the broker leads, by partition and group
+    /// (`SharePartitionManager.partitionCache`).
     partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
     /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
     parked: Vec<ParkedShareFetch>,
-    /// The real members, each with the connection of its share session.
+    /// The connection of the share session of each member that is a real client.
     sessions: ShortMap<ShareMember, Channel>,
     parked_alarm: Alarm,
     lock_alarm: Alarm,
@@ -31,7 +32,7 @@ struct ParkedShareFetch {
 }
 
 impl Sharing {
-    /// Whether no share group reads here.
+    /// Whether the broker has neither share partitions nor parked share fetches.
     pub(super) fn is_idle(&self) -> bool {
         self.partitions.is_empty() && self.parked.is_empty()
     }
@@ -44,7 +45,7 @@ impl super::Broker {
         own.map_or(&self.config.sharing, |own| own)
     }
 
-    /// Applies changed settings of a share group to its next locks.
+    /// Applies a share group's changed settings to its cached partitions. Existing record locks are not affected.
     pub(super) fn configure_share_group(&mut self, group: &GroupId, config: &ShareConfig) {
         for ((_, known), shared) in self.sharing.partitions.iter_mut() {
             if known == group {

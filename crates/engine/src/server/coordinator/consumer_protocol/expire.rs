@@ -9,7 +9,8 @@ use crate::server::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact};
 
 impl ConsumerGroup {
-    /// Handles a session alarm (`scheduleConsumerGroupSessionTimeout`). Returns whether the member was removed.
+    /// Handles a member's session timer (`scheduleConsumerGroupSessionTimeout`). Returns whether the member was
+    /// removed.
     pub(super) fn session_alarm(&mut self, group: u32, number: u32, changes: &mut Changes, turn: &mut Turn) -> bool {
         let Some(member) = self.numbered(number) else {
             return false;
@@ -20,8 +21,8 @@ impl ConsumerGroup {
         self.throw_out(number, EpochWhy::SessionExpired, changes, turn)
     }
 
-    /// Handles a revocation alarm (`scheduleConsumerGroupRebalanceTimeout`). A member that has left the epoch meanwhile
-    /// has revoked in time. Returns whether the member was removed.
+    /// Handles a member's revocation timer (`scheduleConsumerGroupRebalanceTimeout`). A member whose epoch has changed
+    /// since has revoked in time. Returns whether the member was removed.
     pub(super) fn revocation_alarm(&mut self, group: u32, number: u32, changes: &mut Changes, turn: &mut Turn) -> bool {
         let Some(member) = self.numbered(number) else {
             return false;

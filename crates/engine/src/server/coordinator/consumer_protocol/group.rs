@@ -20,18 +20,19 @@ pub(in crate::server::coordinator) struct ConsumerGroup {
     pub(in crate::server::coordinator) assignment_epoch: i32,
     /// Time of the last target assignment.
     pub(super) assigned_at_us: Option<Micros>,
-    /// A streams group computes no target before this time. Like Kafka's timer, it is not stored.
+    /// The end of a streams group's initial rebalance delay, before which no target assignment is computed. Like
+    /// Kafka's timer, it is not persisted.
     pub(super) delayed_until_us: Micros,
     /// The broker's default assignor, as of the last heartbeat.
     pub(super) default_assignor: ServerAssignor,
-    /// By member id, which is the order that assignors see.
+    /// The members, ordered by member id. Assignors see them in this order.
     pub(super) members: ShortMap<MemberId, ConsumerGroupMember>,
     pub(super) last_member: u32,
     /// The subscribed topics and their partition counts at the last epoch change. Replaces Kafka's metadata hash
     /// (KIP-1101).
     pub(super) known: Vec<(TopicId, u16)>,
     pub(super) topics: Topics,
-    /// The next heartbeat must check whether [`known`](Self::known) is still true.
+    /// Whether the next heartbeat must check if [`known`](Self::known) is out of date.
     pub(super) look_again: bool,
     pub(super) state: GroupStateName,
     /// Counts changes. A failed write is undone only if no other change followed it.
@@ -74,7 +75,7 @@ impl ConsumerGroup {
         self.assignor().name()
     }
 
-    /// By member id.
+    /// The members, ordered by member id.
     pub(in crate::server::coordinator) fn members(&self) -> impl Iterator<Item = &ConsumerGroupMember> {
         self.members.values()
     }
@@ -83,8 +84,8 @@ impl ConsumerGroup {
         self.members.values_mut().find(|member| member.number == number)
     }
 
-    /// Takes over the broker's partition counts. If a subscribed topic has changed, the next heartbeat handles it
-    /// (`GroupMetadataManager.onNewMetadataImage`).
+    /// Updates the group's partition counts from the broker's metadata. If a subscribed topic has changed, the next
+    /// heartbeat handles it (`GroupMetadataManager.onNewMetadataImage`).
     pub(in crate::server::coordinator) fn learn(&mut self, topics: &Topics) {
         if Arc::ptr_eq(&self.topics, topics) {
             return;
@@ -165,8 +166,9 @@ fn partitions_of(topic: TopicId, topics: &[(TopicId, u16)]) -> Option<u16> {
 }
 
 impl ConsumerGroup {
-    /// Validates a commit. A member may use an older epoch for partitions that it has had since then: no other member
-    /// can have read them (KIP-1251). A commit from outside the group is allowed while the group is empty.
+    /// Validates an offset commit. A member may use an older epoch for partitions that it has owned ever since that
+    /// epoch, because no other member can have read them (KIP-1251). A commit from outside the group is allowed while
+    /// the group is empty.
     pub(in crate::server::coordinator) fn check_commit(&self, request: &OffsetCommitRequest) -> ErrorCode {
         let Some(epoch) = request.generation.filter(|_| !request.member.is_empty()) else {
             return if self.members.is_empty() {

@@ -72,7 +72,8 @@ impl ConsumerGroup {
         Ok(response)
     }
 
-    /// `getOrMaybeSubscribeDynamicConsumerGroupMember`.
+    /// Checks the heartbeat of a dynamic member: the member must be joining, or be known with a valid epoch
+    /// (`getOrMaybeSubscribeDynamicConsumerGroupMember`).
     fn find_dynamic(&self, request: &ConsumerGroupHeartbeatRequest, joins: bool) -> Result<(), ErrorCode> {
         match self.members.get(&request.member) {
             Some(member) => check_epoch(member, request),
@@ -81,8 +82,9 @@ impl ConsumerGroup {
         }
     }
 
-    /// `getOrMaybeSubscribeStaticConsumerGroupMember`. A restarted process replaces its previous member if that has
-    /// left temporarily. It inherits target and partitions, so the other members are not affected.
+    /// Checks the heartbeat of a static member (`getOrMaybeSubscribeStaticConsumerGroupMember`). A restarted process
+    /// replaces its previous member if that member left temporarily. It inherits the target assignment and the
+    /// partitions, so the other members are not affected.
     fn find_static(
         &mut self,
         request: &ConsumerGroupHeartbeatRequest,
@@ -187,7 +189,7 @@ impl ConsumerGroup {
         changes.epoch(self);
     }
 
-    /// Moves the member one step towards its target. Returns its previous partitions.
+    /// Moves the member one step towards its target assignment. Returns the partitions that it had before.
     fn lead(
         &mut self,
         group: u32,
@@ -228,7 +230,7 @@ impl ConsumerGroup {
         before.partitions()
     }
 
-    /// `consumerGroupLeave`.
+    /// Handles a heartbeat with which a member leaves the group (`consumerGroupLeave`).
     fn leave(
         &mut self,
         request: &ConsumerGroupHeartbeatRequest,
@@ -273,7 +275,7 @@ impl ConsumerGroup {
 }
 
 impl ConsumerGroupMember {
-    /// Whether the stored assignment state has changed.
+    /// Whether the member's persisted assignment state (epochs, state and partitions) differs from `before`.
     fn differs_from(&self, before: &Self) -> bool {
         self.state != before.state
             || self.epoch != before.epoch
@@ -282,7 +284,8 @@ impl ConsumerGroupMember {
             || self.pending_revocation != before.pending_revocation
     }
 
-    /// The step to record: the change that the client notices.
+    /// Returns the reconciliation step since `before`, for the trace. `None` if nothing has changed that the client
+    /// notices.
     fn step_from(&self, before: &Self) -> Option<ReconcileStep> {
         use crate::base::MemberState::UnrevokedPartitions;
         let gained = self.assigned.iter().any(|own| !before.is_assigned(own.partition));
@@ -313,8 +316,8 @@ impl ConsumerGroupMember {
     }
 }
 
-/// Accepts the current epoch, and also the previous one if the member owns only assigned partitions: the response with
-/// the new epoch may have been lost (`throwIfConsumerGroupMemberEpochIsInvalid`).
+/// Validates the member epoch of a heartbeat. The previous epoch is also accepted if the member owns only assigned
+/// partitions, because the response with the new epoch may have been lost (`throwIfConsumerGroupMemberEpochIsInvalid`).
 fn check_epoch(member: &ConsumerGroupMember, request: &ConsumerGroupHeartbeatRequest) -> Result<(), ErrorCode> {
     let owns_no_other = |owned: &Arc<[PartitionId]>| owned.iter().all(|partition| member.is_assigned(*partition));
     let missed_the_answer =

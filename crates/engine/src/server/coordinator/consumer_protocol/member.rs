@@ -20,11 +20,11 @@ pub(in crate::server::coordinator) struct ConsumerGroupMember {
     pub(super) instance_id: Option<Arc<str>>,
     pub(in crate::server::coordinator) node: NodeId,
     pub(super) rebalance_timeout_us: Micros,
-    /// Ascending.
+    /// The subscribed topics, in ascending order.
     pub(in crate::server::coordinator) subscription: Arc<[TopicId]>,
     pub(super) assignor: Option<ServerAssignor>,
-    /// The member epoch: the target epoch that it has reached. [`crate::wire::STATIC_LEAVE_EPOCH`] while a static
-    /// member is away.
+    /// The member epoch, which is the epoch of the last target assignment that the member has reached.
+    /// [`crate::wire::STATIC_LEAVE_EPOCH`] while a static member has left temporarily.
     pub(in crate::server::coordinator) epoch: i32,
     pub(in crate::server::coordinator) previous_epoch: i32,
     pub(in crate::server::coordinator) state: MemberState,

@@ -1,12 +1,12 @@
-//! A member's next step towards its target (`CurrentAssignmentBuilder`).
+//! Reconciliation: computes a member's next step towards its target assignment (`CurrentAssignmentBuilder`).
 
 use super::member::{Assigned, ConsumerGroupMember};
 use crate::base::{MemberState, PartitionId};
 
-/// The input of a step.
+/// The input of a reconciliation step: the member's target assignment and what its heartbeat reports.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Goal<'a> {
-    /// Epoch of the target.
+    /// The epoch of the target assignment.
     pub(super) epoch: i32,
     pub(super) target: &'a [PartitionId],
     /// The member has changed its subscription.
@@ -16,7 +16,8 @@ pub(super) struct Goal<'a> {
 }
 
 impl ConsumerGroupMember {
-    /// Takes the step. `is_taken` tells whether another member still holds a partition.
+    /// Moves the member one step towards its target assignment. `is_taken` returns whether another member still holds a
+    /// partition.
     pub(super) fn reconcile(&mut self, goal: Goal, is_taken: impl Fn(PartitionId) -> bool) {
         match self.state {
             MemberState::Stable if self.epoch != goal.epoch => self.step(goal, is_taken),
@@ -33,8 +34,8 @@ impl ConsumerGroupMember {
         }
     }
 
-    /// `computeNextAssignment`: first the member revokes partitions outside its target. Then it enters the target's
-    /// epoch with the free ones of the rest.
+    /// Computes the member's next assignment (`computeNextAssignment`). The member first revokes the partitions outside
+    /// its target. Then it enters the target's epoch, and gets those target partitions that no other member holds.
     fn step(&mut self, goal: Goal, is_taken: impl Fn(PartitionId) -> bool) {
         debug_assert!(goal.epoch >= self.epoch, "a member epoch never falls");
         let wanted =

@@ -6,15 +6,15 @@ use crate::base::{MemberId, MemberState, NodeId};
 use crate::log::ConsumerGroupRecord;
 use crate::server::coordinator::runtime::Turn;
 
-/// Version, and the lengths of group and member.
+/// The size in bytes of a record key without its ids: the version, and the lengths of group id and member id.
 const KEY: usize = 2 + 2 + 2;
-/// Version and tagged fields of a value.
+/// The size in bytes of the version and the tagged fields of a record value.
 const VALUE: usize = 2 + 1;
-/// Topic id, and the length of the partition list.
+/// The size in bytes of a topic in an assignment: its id, and the length of its partition list.
 const TOPIC: usize = 16 + 1;
 const PARTITION: usize = 4;
 
-/// The records of one turn with their sizes, in the order in which they are stored.
+/// The consumer group records that one input produces, each with its size in bytes, in log order.
 #[derive(Debug, Default)]
 pub(super) struct Changes {
     pub(super) records: Vec<(ConsumerGroupRecord, u32)>,
@@ -25,7 +25,7 @@ impl Changes {
         self.records.push((record, u32::try_from(bytes).unwrap_or(u32::MAX)));
     }
 
-    /// `ConsumerGroupMetadataValue`: the group epoch.
+    /// Adds a record of the group epoch (`ConsumerGroupMetadataValue`).
     pub(super) fn epoch(&mut self, group: &ConsumerGroup) {
         let record = ConsumerGroupRecord::Epoch {
             epoch: group.epoch,
@@ -34,7 +34,7 @@ impl Changes {
         self.push(record, KEY + VALUE + 4 + 8);
     }
 
-    /// `ConsumerGroupMemberMetadataValue`: a member and its subscription.
+    /// Adds a record of a member and its subscription (`ConsumerGroupMemberMetadataValue`).
     pub(super) fn member(&mut self, member: &ConsumerGroupMember) {
         let instance = member.instance_id.as_ref().map_or(1, |id| 1 + id.len());
         let bytes = KEY + member.id.len() + VALUE + instance + 20 + 14 + member.subscription.len() * 10 + 4 + 8;
@@ -49,7 +49,7 @@ impl Changes {
         self.push(record, bytes);
     }
 
-    /// `ConsumerGroupTargetAssignmentMetadataValue`: the epoch of the target.
+    /// Adds a record of the target assignment's epoch (`ConsumerGroupTargetAssignmentMetadataValue`).
     pub(super) fn target_epoch(&mut self, group: &ConsumerGroup) {
         let record = ConsumerGroupRecord::TargetEpoch {
             epoch: group.assignment_epoch,
@@ -58,7 +58,7 @@ impl Changes {
         self.push(record, KEY + VALUE + 4 + 8);
     }
 
-    /// `ConsumerGroupTargetAssignmentMemberValue`: a member's target.
+    /// Adds a record of a member's target assignment (`ConsumerGroupTargetAssignmentMemberValue`).
     pub(super) fn target(&mut self, member: &ConsumerGroupMember) {
         let bytes = KEY + member.id.len() + VALUE + TOPIC + member.target.len() * PARTITION;
         let record = ConsumerGroupRecord::Target {
@@ -68,7 +68,7 @@ impl Changes {
         self.push(record, bytes);
     }
 
-    /// `ConsumerGroupCurrentMemberAssignmentValue`: a member's current assignment.
+    /// Adds a record of a member's current assignment (`ConsumerGroupCurrentMemberAssignmentValue`).
     pub(super) fn current(&mut self, member: &ConsumerGroupMember) {
         let partitions = 2 * member.assigned.len() + member.pending_revocation.len();
         let bytes = KEY + member.id.len() + VALUE + 4 + 4 + 1 + 2 * TOPIC + partitions * PARTITION;
@@ -83,7 +83,8 @@ impl Changes {
         self.push(record, bytes);
     }
 
-    /// Three tombstones: for the current assignment, the target and the member.
+    /// Adds the three tombstones of a removed member: for its current assignment, its target assignment and its
+    /// metadata.
     pub(super) fn removed(&mut self, member: &MemberId) {
         for _ in 0..3 {
             let record = ConsumerGroupRecord::Removed { member: member.clone() };
@@ -142,7 +143,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// The member, which its first record creates.
+    /// Returns the member that a replayed record refers to, and creates it if this is its first record.
     fn replayed(&mut self, id: &MemberId) -> &mut ConsumerGroupMember {
         if !self.members.contains_key(id) {
             self.last_member += 1;
@@ -155,8 +156,8 @@ impl ConsumerGroup {
         member
     }
 
-    /// Starts to coordinate the group here. Every member gets a full session timeout and a full time to revoke
-    /// partitions.
+    /// Restarts the group's timers after it was loaded or rolled back. Every member gets a full session timeout and a
+    /// full revocation timeout.
     pub(in crate::server::coordinator) fn start(&mut self, group: u32, turn: &mut Turn) {
         self.look_again = true;
         let timeout_us = turn.config.consumer_session_timeout_us;

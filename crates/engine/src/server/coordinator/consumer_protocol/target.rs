@@ -12,16 +12,16 @@ use tiny_sort::stable::sort;
 const STREAMS_INITIAL_DELAY_US: Micros = 3_000_000;
 
 impl ConsumerGroup {
-    /// Lets an empty streams group wait for more members, unless it waits already
-    /// (`GroupMetadataManager.streamsGroupHeartbeat`). So its first member gets tasks only with its second heartbeat.
+    /// Starts the initial rebalance delay of an empty streams group, unless it is already running
+    /// (`GroupMetadataManager.streamsGroupHeartbeat`). So the first member gets tasks only with its second heartbeat.
     pub(super) fn delay_target(&mut self, now: Micros) {
         if self.delayed_until_us <= now {
             self.delayed_until_us = now + STREAMS_INITIAL_DELAY_US;
         }
     }
 
-    /// Computes the target for the current epoch. If the last one is younger than
-    /// `group.consumer.assignment.interval.ms`, a later heartbeat computes it, so that further members can join first.
+    /// Computes the target assignment for the current group epoch. If the last one is more recent than
+    /// `group.consumer.assignment.interval.ms`, leaves that to a later heartbeat, so that more members can join first.
     pub(super) fn update_target(&mut self, changes: &mut Changes, turn: &mut Turn) {
         self.default_assignor = turn.config.consumer_assignor;
         let now = turn.ctx.now();
@@ -93,7 +93,8 @@ pub(super) struct MemberSpec<'a> {
     pub(super) previous: &'a [PartitionId],
 }
 
-/// Computes the target of each member, ascending. `topics` lists the subscribed topics with their partition counts.
+/// Runs the assignor, and returns each member's target assignment with its partitions sorted. `topics` lists the
+/// subscribed topics with their partition counts.
 pub(super) fn assign(
     assignor: ServerAssignor,
     members: &[MemberSpec],

@@ -20,11 +20,11 @@ use crate::wire::{
 };
 use std::collections::BTreeMap;
 
-/// `TransactionLogKey` without the id, and `TransactionLogValue` without partitions.
+/// The size in bytes of a `TransactionLogKey` without the id, plus a `TransactionLogValue` without partitions.
 const RECORD_BYTES: u32 = 4 + 2 + 8 + 2 + 4 + 1 + 4 + 8 + 8;
-/// One partition in a `TransactionLogValue`.
+/// The size in bytes of one partition in a `TransactionLogValue`.
 const PARTITION_BYTES: u32 = 8;
-/// The pause before the coordinator writes again what it could not write.
+/// The backoff before the coordinator retries a failed write.
 const RETRY_US: u64 = 100_000;
 
 /// The transactional ids of a coordinator. Bounded by the producers that were started within
@@ -44,20 +44,20 @@ pub(crate) struct TransactionShard {
 struct Entry {
     /// The transactional id's partition of `__transaction_state`.
     partition: PartitionId,
-    /// `None` until the first state is committed.
+    /// The state of the transactional id; `None` until its first state is committed.
     metadata: Option<TransactionMetadata>,
     /// Whether a new state is being written (`pendingState`).
     is_writing: bool,
-    /// Whether the state is known to be committed. A loaded one may not be.
+    /// Whether the state is known to be committed. A state loaded from the log may not be.
     is_settled: bool,
-    /// Whether the cluster had `transaction.version` 2 when the last transaction began. A running producer changes to
+    /// Whether the cluster had `transaction.version` 2 when the last transaction began. A running producer switches to
     /// that protocol at the end of the first such transaction.
     began_with_2: bool,
     /// The event of the last change.
     event: EventId,
 }
 
-/// A transaction that is decided, and whose partitions still need markers.
+/// A transaction that the coordinator has decided to commit or abort, and whose partitions still need markers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Decided<'a> {
     pub(crate) id: &'a TransactionalId,
@@ -82,15 +82,15 @@ impl Shard for TransactionShard {
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
         let Some(id) = id_of(&body) else { return };
         let api = body.api();
-        // A loaded state may be uncommitted, so it fulfils a request only once it is written again. Otherwise a leader
-        // could accept records for a transaction that the next coordinator does not know.
+        // A state loaded from the log may be uncommitted, so write it again before responding. Otherwise a leader could
+        // accept records for a transaction that the next coordinator does not know.
         let loaded = self.ids.get(id).filter(|entry| !entry.is_settled);
         let loaded = loaded.and_then(|entry| entry.metadata.clone());
         match self.next_for(id, &body, turn).map(|next| next.or(loaded)) {
             Err(error) => turn.reply(reply_to, ResponseBody::with_error(api, error)),
             Ok(None) => turn.reply(reply_to, self.success(api, id, self.describe(id), turn)),
             Ok(Some(next)) => {
-                // The new producer asks again until the old one's transaction is aborted.
+                // The new producer retries until the previous producer's transaction is aborted.
                 let response = if api == Api::InitTransactions && next.decision().is_some() {
                     ResponseBody::with_error(api, ErrorCode::ConcurrentTransactions)
                 } else {
@@ -255,7 +255,8 @@ impl TransactionShard {
         })
     }
 
-    /// Notes that partitions have their marker. `decision` is the event of [`Decided`].
+    /// Records that a transaction's markers have been written to these partitions. Ignored unless `decision` is still
+    /// the event of its [`Decided`].
     pub(super) fn marked(
         &mut self,
         id: &TransactionalId,
@@ -279,11 +280,14 @@ impl TransactionShard {
         } else if matches!(body, RequestBody::InitTransactions(init) if !timeouts.contains(&init.timeout_us)) {
             return Err(ErrorCode::InvalidTransactionTimeout);
         } else if entry.is_some_and(|entry| entry.is_writing) || known.is_some_and(|known| known.decision().is_some()) {
+            // A transactional id changes one step at a time, so the client retries until the pending write or the
+            // markers are done.
             return Err(ErrorCode::ConcurrentTransactions);
         }
         let now = turn.ctx.now();
         match (body, known) {
-            // The feature was switched off under a running producer. With level 1, a real one continued.
+            // `transaction.version` was lowered to 0 under a running producer. At level 1, a real producer kept
+            // working.
             (RequestBody::AddPartitionsToTxn(request), _)
                 if request.producer.bumps_epoch
                     && turn
@@ -344,8 +348,8 @@ impl TransactionShard {
         }
     }
 
-    /// Takes a decided transaction one step further. A decision that was loaded is first written again: it may be
-    /// uncommitted, and the next coordinator could then decide otherwise.
+    /// Completes a decided transaction once all its markers are written. A decision loaded from the log is first
+    /// written again: it may be uncommitted, and the next coordinator could then decide otherwise.
     fn advance(&mut self, id: &TransactionalId, turn: &mut Turn) {
         let Some(entry) = self.ids.get(id).filter(|entry| !entry.is_writing) else {
             return;

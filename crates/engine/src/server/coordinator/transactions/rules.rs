@@ -6,19 +6,20 @@ use crate::log::{TransactionMetadata, TransactionState};
 use crate::wire::{AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest};
 use tiny_sort::stable::sort;
 
-/// The last epoch that a producer gets. The one after it is for the marker that fences it.
+/// The highest epoch that a producer can get. The next one is reserved for the marker that fences it.
 const LAST_EPOCH: ProducerEpoch = i16::MAX.cast_unsigned() - 1;
 
-/// The next state; `None` if the request is fulfilled already.
+/// The result of a transition: the next state of the transactional id, or `None` if the request is already fulfilled.
 pub(super) type Next = Result<Option<TransactionMetadata>, ErrorCode>;
 
-/// Takes an unused producer id. Without one the client must try again.
+/// Takes the spare producer id. If there is none, fails with `COORDINATOR_LOAD_IN_PROGRESS`, so that the client
+/// retries.
 fn take(spare_id: &mut Option<ProducerId>) -> Result<ProducerId, ErrorCode> {
     spare_id.take().ok_or(ErrorCode::CoordinatorLoadInProgress)
 }
 
-/// InitProducerId for an id without an open transaction: the next epoch, or a new producer id
-/// (`prepareInitProducerIdTransit`).
+/// Handles InitProducerId for a transactional id without an open transaction: bumps the epoch, or assigns a new
+/// producer id (`prepareInitProducerIdTransit`).
 pub(super) fn init(
     known: Option<&TransactionMetadata>,
     request: &InitTransactionsRequest,
@@ -74,10 +75,10 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     Ok(Some(next))
 }
 
-/// EndTxn (`endTransaction`, `endTransactionWithTV1`).
+/// Handles EndTxn (`endTransaction`, `endTransactionWithTV1`).
 ///
-/// With `transaction.version` 2, a request with the epoch before the current one is a retry. After a timeout it looks
-/// like one, too: so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
+/// With `transaction.version` 2, a request with the previous epoch is a retry. A request that arrives after the
+/// transaction timed out looks the same, so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
 pub(super) fn end(
     known: &TransactionMetadata,
     request: &EndTransactionRequest,
@@ -107,7 +108,8 @@ pub(super) fn end(
     } else if known.epoch != producer.epoch {
         return Err(ErrorCode::ProducerFenced);
     }
-    // A producer that does not know whether its write has arrived aborts in any case, to get a new epoch.
+    // With `transaction.version` 2, an abort needs no open transaction: a producer that does not know whether its write
+    // arrived aborts to get a new epoch.
     if known.state != TransactionState::Ongoing && (*commit || !producer.bumps_epoch) {
         return Err(ErrorCode::InvalidTxnState);
     }

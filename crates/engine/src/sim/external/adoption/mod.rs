@@ -1,4 +1,4 @@
-//! The topics and groups of real clients join the setup while there is room, so that the page can show them.
+//! Adds the topics and groups of real clients to the setup while its limits allow, so that the page can show them.
 //!
 //! **Invariant:** registering a topic or a group only allocates its metrics. No simulated client starts, and no broker
 //! learns of it.
@@ -12,7 +12,7 @@ use crate::sim::ledger::Audit;
 use std::sync::Arc;
 
 impl World {
-    /// Whether the setup's only topic just holds the place for the first one of a real client.
+    /// Whether the setup's only topic is still a placeholder for the first topic that a real client creates.
     #[must_use]
     pub fn awaits_first_topic(&self) -> bool {
         let setup = &self.setup;
@@ -24,7 +24,7 @@ impl World {
             && self.nodes.share_consumers.is_empty()
     }
 
-    /// Makes a place in the setup for a topic that the controller has just created.
+    /// Adds a topic that the controller has just created to the setup, if the limits allow, so that pictures show it.
     pub(in crate::sim) fn adopt_real_topic(&mut self, id: TopicId, name: &str) {
         let image = self.image();
         let replicas = image.partitions_of(id).next().map_or(1, |(_, own)| own.replicas.len());
@@ -51,7 +51,7 @@ impl World {
         setup.topics[topic].replication_factor = u8::try_from(replicas).unwrap_or(u8::MAX);
     }
 
-    /// Number of the topics of real clients for which the picture has no room.
+    /// The number of topics of real clients that are not drawn, because they exceed the limits of the picture.
     #[must_use]
     pub fn undrawn_topics(&self) -> usize {
         let topics = self.image().topics.iter();
@@ -59,7 +59,8 @@ impl World {
         unlisted.filter(|(_, topic)| !self.is_of_scenario(&topic.name)).count()
     }
 
-    /// The partitions of frameworks are folded, so they take no room from an application.
+    /// Whether a new topic fits within the picture's limit of partitions. The partitions of frameworks' topics are
+    /// collapsed, so they do not count against an application's topic.
     fn has_room_to_draw(&self, name: &str, partitions: u16) -> bool {
         let counts_all = self.framework_of(name).is_some();
         let others = self.topics().filter(|topic| counts_all || topic.framework().is_none());
@@ -67,7 +68,8 @@ impl World {
         others.saturating_add(partitions) <= Limits::MAX_PARTITIONS
     }
 
-    /// Retry topics and those of the systems around Kafka are drawn with their owners.
+    /// Whether the scenario itself creates the topic. Its retry topics and those of the systems around Kafka are drawn
+    /// with their owners.
     fn is_of_scenario(&self, name: &str) -> bool {
         self.topics_wanted().iter().any(|topic| *topic.name == *name)
     }
@@ -101,7 +103,7 @@ impl World {
         Some(topic)
     }
 
-    /// Adopts a group for each topic that its real members have partitions of.
+    /// Adds a group with real members to the setup, as a reader of each drawn topic that it subscribes to.
     pub(super) fn adopt_assigned_group(&mut self, key: KeyId) {
         let Some((_, group)) = self.group_named(self.dictionary.key_text(key)) else {
             return;

@@ -5,15 +5,17 @@ use super::ledgers::MessageId;
 use crate::base::Micros;
 use std::collections::VecDeque;
 
-/// A client tries to connect again after this time, and doubles the wait after each failure, up to a minute.
+/// The initial reconnect backoff of a client. It doubles after each failure, up to a minute.
 const FIRST_BACKOFF_US: Micros = 100_000;
 const MAX_BACKOFF_US: Micros = 60_000_000;
-/// Negative acknowledgements that are due within one such tick go in one request.
+/// The resolution of the timer for negative acknowledgements. All that are due within one tick go in one request.
 const NACK_TICK_US: Micros = 100_000;
-/// When its oldest message has waited this long, a producer fails all that wait (`sendTimeoutMs`, `ProducerImpl`).
+/// The producer's send timeout. When its oldest pending message has waited this long, all pending messages fail
+/// (`sendTimeoutMs`, `ProducerImpl`).
 pub(super) const SEND_TIMEOUT_US: Micros = 30_000_000;
 
-/// When a client is connected again, if its topic has no broker for `gap_us`. For 30 s that is after 51.1 s.
+/// Returns how long a client takes to reconnect if its topic has no broker for `gap_us`. With exponential backoff, a
+/// gap of 30 s takes 51.1 s.
 pub(super) fn reconnect_us(gap_us: Micros) -> Micros {
     let (mut attempt_us, mut backoff_us) = (FIRST_BACKOFF_US, FIRST_BACKOFF_US);
     while attempt_us < gap_us {
@@ -29,7 +31,7 @@ pub(super) struct PulsarConsumer<T> {
     pub(super) name: String,
     pub(super) receiver_queue: VecDeque<Delivery<T>>,
     queue_size: usize,
-    /// Free places of the receiver queue that the broker does not know of yet.
+    /// The free slots of the receiver queue that the broker does not know of yet.
     freed: usize,
     /// Negative acknowledgements that wait for the end of their delay.
     pub(super) nacks: VecDeque<(Micros, MessageId)>,
@@ -47,12 +49,12 @@ impl<T> PulsarConsumer<T> {
         }
     }
 
-    /// How many messages the broker may send to it.
+    /// The number of messages that the broker may still send to this consumer.
     pub(super) fn permits(&self) -> usize {
         self.queue_size - self.receiver_queue.len() - self.freed
     }
 
-    /// Takes a message from the receiver queue. The client asks for more when half of the queue is free.
+    /// Takes a message from the receiver queue. The client requests more when half of the queue is free.
     pub(super) fn receive(&mut self) -> Option<Delivery<T>> {
         let delivery = self.receiver_queue.pop_front()?;
         self.freed += 1;

@@ -7,13 +7,14 @@ use crate::base::Micros;
 
 /// A shared subscription gives a consumer at most this many messages in one turn.
 const ROUND_ROBIN_BATCH: usize = 20;
-/// `key_shared` passes at most this many messages whose consumer cannot take them.
+/// The maximum number of messages that `key_shared` skips because their consumer cannot take them.
 const LOOK_AHEAD: usize = 2_000;
 /// A new active consumer of a failover subscription waits this long (`activeConsumerFailoverDelayTimeMillis`).
 const FAILOVER_DELAY_US: Micros = 1_000_000;
 
 impl<T: Copy> PulsarTopic<T> {
-    /// Whether several consumers get messages. Only then does a message have a delay, or come back alone.
+    /// Whether the subscription is `shared` or `key_shared`. Only these support delayed delivery and the redelivery of
+    /// a single message.
     pub(super) fn is_shared(&self) -> bool {
         matches!(
             self.subscription,
@@ -21,7 +22,7 @@ impl<T: Copy> PulsarTopic<T> {
         )
     }
 
-    /// Shares the work out again, after a consumer has joined or left.
+    /// Recomputes the active consumer or the owners of the keys, after a consumer has joined or left.
     pub(super) fn reassign(&mut self, now: Micros) {
         if self.consumers.is_empty() {
             self.redeliveries.clear();
@@ -70,7 +71,8 @@ impl<T: Copy> PulsarTopic<T> {
         }
     }
 
-    /// A key goes to its owner, but only when no other consumer has a message of it (PIP-379).
+    /// Sends each message to the owner of its key, but only once no other consumer holds a message with that key
+    /// (PIP-379).
     fn dispatch_by_key(&mut self, now: Micros) {
         while self.passed.len() < LOOK_AHEAD
             && let Some((id, hash)) = self.next_due(now)
@@ -84,7 +86,8 @@ impl<T: Copy> PulsarTopic<T> {
         }
     }
 
-    /// Looks at the passed messages again. Until then their keys stay blocked, so no later message overtakes them.
+    /// Makes the skipped messages of `key_shared` ready again. Until then their keys stay blocked, so no later message
+    /// overtakes them.
     pub(super) fn retry_passed(&mut self) {
         self.ready.extend(self.passed.drain(..));
     }
@@ -101,7 +104,8 @@ impl<T: Copy> PulsarTopic<T> {
         }
     }
 
-    /// Returns how many messages it has sent.
+    /// Sends at most `most` messages to the consumer at `index`, as far as its permits allow. Returns how many were
+    /// sent.
     fn send_up_to(&mut self, most: usize, index: usize, now: Micros) -> usize {
         let (most, mut sent) = (most.min(self.consumers[index].permits()), 0);
         while sent < most
@@ -138,6 +142,7 @@ impl<T: Copy> PulsarTopic<T> {
             *count -= 1;
             if let (holder, 0) = (*holder, *count) {
                 self.holders.remove(&entry.hash);
+                // The previous owner has drained this key, so the new owner may now get its skipped messages.
                 if self.ring.owner(entry.hash) != Some(holder) {
                     self.retry_passed();
                 }
@@ -153,7 +158,7 @@ impl<T: Copy> PulsarTopic<T> {
         }
     }
 
-    /// Takes the messages of one consumer back, or those of all.
+    /// Requeues the unacknowledged messages of one consumer, or of all for `None`.
     pub(super) fn take_back_all(&mut self, consumer: Option<usize>, why: &'static str) {
         let pending = self.pending.iter();
         let ids = pending.filter_map(|(id, holder)| consumer.is_none_or(|one| one == *holder).then_some(*id));

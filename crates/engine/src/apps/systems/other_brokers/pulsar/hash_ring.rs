@@ -2,30 +2,30 @@
 
 use std::collections::BTreeMap;
 
-/// The points of each consumer on the ring.
+/// The number of points that each consumer has on the hash ring.
 const POINTS: u32 = 100;
 
-/// A place on the ring.
+/// A position on the hash ring.
 pub(super) type StickyHash = u16;
 
-/// The place of a key: its Murmur3 hash without the sign, modulo 65,535.
+/// Returns the position of a key on the hash ring: its Murmur3 hash without the sign bit, modulo 65,535.
 pub(super) fn sticky_hash(key: &str) -> StickyHash {
     let hash = mur3::murmurhash3_x86_32(key.as_bytes(), 0) & i32::MAX.cast_unsigned();
     (hash % u32::from(StickyHash::MAX)) as StickyHash
 }
 
-/// A key belongs to the consumer of the next point. So keys move only to a consumer that joins, or from one that
-/// leaves.
+/// A consistent hash ring. A key belongs to the consumer of the next point, so keys move only to a consumer that joins,
+/// or from one that leaves.
 #[derive(Debug, Clone, Default)]
 pub(super) struct HashRing(BTreeMap<StickyHash, usize>);
 
 impl HashRing {
-    /// The ring of these consumers, each with its name. Of two with the same point, the first one gets it.
+    /// Builds the ring from the ids and names of the consumers. If two have the same point, the first one gets it.
     pub(super) fn new<'n>(consumers: impl Iterator<Item = (usize, &'n str)>) -> Self {
         let mut ring = BTreeMap::new();
         for (consumer, name) in consumers {
             for point in 0..POINTS {
-                // The 0 counts the consumers with the same name.
+                // The 0 is the index among consumers with the same name.
                 let hash = sticky_hash(&format!("{name}\0{}\0{point}", 0));
                 ring.entry(hash).or_insert(consumer);
             }

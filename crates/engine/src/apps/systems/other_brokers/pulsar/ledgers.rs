@@ -6,19 +6,20 @@ use crate::base::Micros;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
-/// A ledger is closed when it has this many messages and is ten minutes old, or when it is four hours old.
+/// The number of messages at which a ledger is closed, once it is ten minutes old. A ledger that is four hours old is
+/// closed at any size.
 const FULL: u64 = 50_000;
 const MIN_AGE_US: Micros = 600_000_000;
 const MAX_AGE_US: Micros = 14_400_000_000;
 
-/// Counts the messages of the topic, from 0.
+/// The index of a message in the topic, starting at 0.
 pub(super) type MessageId = u64;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct LedgerEntry<T> {
     pub(super) body: T,
     pub(super) hash: StickyHash,
-    /// The end of its delay.
+    /// The earliest time at which the message may be delivered.
     pub(super) due_us: Micros,
 }
 
@@ -28,9 +29,9 @@ pub(super) struct Ledgers<T> {
     pub(super) unacked: BTreeMap<MessageId, LedgerEntry<T>>,
     /// Acknowledged messages that are still stored.
     acked: BTreeMap<MessageId, LedgerEntry<T>>,
-    /// The ends of the closed ledgers that wait for their deletion.
+    /// The exclusive end id of each closed ledger that waits for deletion.
     closed: VecDeque<MessageId>,
-    /// The first message of the open ledger, and when that was opened.
+    /// The id of the first message in the open ledger, and the time at which that ledger was opened.
     open: (MessageId, Micros),
     end: MessageId,
 }

@@ -25,12 +25,12 @@ const KEEP_ALIVE: KeepAlive = KeepAlive {
     checks: 2,
 };
 
-/// The time after the death of a broker, until the clients have found the next one.
+/// An outage of a Pulsar topic, from the death of its broker until the clients have reconnected to the next one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PulsarOutage {
-    /// When the next broker takes the topic; `None` once it has.
+    /// The time at which the next broker takes over the topic; `None` once it has.
     pub takeover_us: Option<Micros>,
-    /// When the clients connect to it.
+    /// The time at which the clients reconnect to the next broker.
     pub reconnect_us: Micros,
 }
 
@@ -40,22 +40,23 @@ pub struct PulsarTopic<T> {
     subscription: PulsarSubscription,
     nack_delay_us: Micros,
     ledgers: Ledgers<T>,
-    /// Messages to deliver. This and the next two may still name one that was acknowledged meanwhile.
+    /// The messages to deliver. Like `passed` and `delayed`, this may still contain one that was acknowledged
+    /// meanwhile.
     ready: BTreeSet<MessageId>,
-    /// `key_shared`: messages whose owner could not take them.
+    /// With `key_shared`, the messages that were skipped because the owner of their key could not take them.
     passed: Vec<MessageId>,
-    /// Messages whose delay is not over, by its end.
+    /// The messages whose delivery delay is not over, ordered by the end of the delay.
     delayed: BTreeSet<(Micros, MessageId)>,
     /// Delivered messages, each with its consumer.
     pending: BTreeMap<MessageId, usize>,
-    /// `key_shared`: the consumer that has messages of a key, and how many.
+    /// With `key_shared`, the consumer that holds unacknowledged messages of each key hash, and how many it holds.
     holders: BTreeMap<StickyHash, (usize, u32)>,
-    /// How often a message has come back after a negative acknowledgement. The broker has that only in its memory, and
+    /// The redelivery count of each message that was negatively acknowledged. The broker keeps it only in memory, and
     /// only while there is a consumer.
     redeliveries: BTreeMap<MessageId, u32>,
-    /// In the order of their arrival.
+    /// The connected consumers, in the order in which they subscribed.
     consumers: Vec<PulsarConsumer<T>>,
-    /// `shared`: the place of the next consumer.
+    /// With `shared`, the index of the next consumer in the round robin.
     turn: usize,
     ring: HashRing,
     /// `exclusive` and `failover`: the consumer that gets all messages.
@@ -93,13 +94,14 @@ impl<T: Copy> PulsarTopic<T> {
         }
     }
 
-    /// The topic moves to another broker in order. That closes its ledger.
+    /// Moves the topic gracefully to another broker, which closes its ledger and the clients' connections.
     pub fn unload(&mut self, now: Micros) {
         self.ledgers.close_ledger(now);
         self.close_connections("its topic has moved", now);
     }
 
-    /// The broker dies. Messages and acknowledgements are in BookKeeper, so the next broker copies nothing.
+    /// Kills the topic's broker, which begins an outage. Messages and acknowledgements are in BookKeeper, so the next
+    /// broker copies nothing.
     pub(crate) fn lose_broker(&mut self, now: Micros) {
         self.close_connections("its broker is gone", now);
         self.outage = Some(PulsarOutage {
@@ -119,7 +121,7 @@ impl<T: Copy> PulsarTopic<T> {
         self.ready.len()
     }
 
-    /// The outage, while there is one.
+    /// The current outage of the topic, if there is one.
     pub fn outage(&self) -> Option<PulsarOutage> {
         self.outage
     }
@@ -129,12 +131,12 @@ impl<T: Copy> PulsarTopic<T> {
         self.ledgers.ids()
     }
 
-    /// The id of the oldest message without an acknowledgement, or else of the next one.
+    /// The id of the oldest unacknowledged message, or of the next message to be written if all are acknowledged.
     pub fn first_unacked(&self) -> u64 {
         self.ledgers.first_unacked()
     }
 
-    /// A message in BookKeeper, and whether it is acknowledged.
+    /// Returns a message in BookKeeper and whether it is acknowledged, or `None` if it is not stored.
     pub fn message(&self, id: u64) -> Option<(&T, bool)> {
         self.ledgers.get(id)
     }
@@ -144,7 +146,8 @@ impl<T: Copy> PulsarTopic<T> {
         self.unsent.iter().map(|(_, entry)| &entry.body)
     }
 
-    /// The clients connect again by themselves, with empty receiver queues.
+    /// Closes all connections, and requeues the delivered messages. The clients reconnect by themselves, with empty
+    /// receiver queues.
     fn close_connections(&mut self, why: &'static str, now: Micros) {
         self.take_back_all(None, why);
         self.retry_passed();
@@ -163,8 +166,9 @@ impl<T: Copy> PulsarTopic<T> {
         self.ready.insert(id);
     }
 
-    /// The delay of a negative acknowledgement is over. Only a shared subscription can take a single message back. With
-    /// the others, the client asks for all again (`ConsumerImpl.redeliverUnacknowledgedMessages`).
+    /// Redelivers a message when the delay of its negative acknowledgement is over. Only a shared subscription can
+    /// redeliver a single message. With the others, the client requests all unacknowledged ones again
+    /// (`ConsumerImpl.redeliverUnacknowledgedMessages`).
     fn redeliver(&mut self, index: usize, id: MessageId) {
         let consumer = self.consumers[index].id;
         if !self.is_shared() {

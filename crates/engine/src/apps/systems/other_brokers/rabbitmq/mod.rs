@@ -12,7 +12,7 @@ use crate::base::Micros;
 use ready::{QueuedMessage, ReadyMessages};
 use std::collections::{BTreeMap, VecDeque};
 
-/// What a prefetch of 0 means in a quorum queue.
+/// The prefetch limit that a quorum queue applies if a consumer sets 0.
 const QUORUM_PREFETCH: usize = 2_000;
 /// With the default heartbeat of 60 s, a silent connection ends after two to three minutes.
 const KEEP_ALIVE: KeepAlive = KeepAlive {
@@ -23,7 +23,7 @@ const KEEP_ALIVE: KeepAlive = KeepAlive {
 /// The channel of one consumer.
 #[derive(Debug, Clone)]
 struct ConsumerChannel<T> {
-    /// The most unacknowledged messages; 0 after `basic.cancel`.
+    /// The maximum number of unacknowledged messages; 0 after `basic.cancel`.
     prefetch: usize,
     unacked: BTreeMap<DeliveryTag, QueuedMessage<T>>,
     /// The unacknowledged messages that the application has not taken yet.
@@ -40,9 +40,9 @@ impl<T> ConsumerChannel<T> {
 #[derive(Debug, Clone)]
 pub struct RabbitMqQueue<T> {
     is_quorum: bool,
-    /// Empty for all keys.
+    /// The binding key of the queue. If it is empty, all keys are routed to the queue.
     binding_key: String,
-    /// `None` if a message may come back for ever.
+    /// How many times a message may be requeued; `None` for no limit.
     delivery_limit: Option<u32>,
     ready: ReadyMessages<T>,
     channels: BTreeMap<usize, ConsumerChannel<T>>,
@@ -101,7 +101,7 @@ impl<T: Copy> RabbitMqQueue<T> {
         });
     }
 
-    /// Takes a message from a consumer, which then has room for another.
+    /// Removes an unacknowledged message from a consumer, which then has capacity for another.
     fn settle(&mut self, consumer: usize, tag: DeliveryTag) -> Option<QueuedMessage<T>> {
         let channel = self.channels.get_mut(&consumer)?;
         let message = channel.unacked.remove(&tag)?;

@@ -3,36 +3,37 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
-/// A quorum queue has two priorities. The high one begins here.
+/// The lowest priority that counts as high in a quorum queue, which has only two levels.
 const HIGH_PRIORITY: u8 = 5;
-/// Of this many deliveries of a quorum queue, the last one goes to the oldest message of either priority.
+/// The length of a quorum queue's delivery cycle. The last delivery of each cycle takes the oldest message of either
+/// priority.
 const ROUND: u8 = 3;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct QueuedMessage<T> {
     pub(super) body: T,
     pub(super) priority: u8,
-    /// Counts the arrivals in the queue.
+    /// The message's sequence number in the order of arrival.
     pub(super) arrival: u64,
-    /// How often it has come back.
+    /// The number of times that the message was requeued.
     pub(super) returns: u32,
 }
 
 /// The messages that no consumer has.
 #[derive(Debug, Clone)]
 pub(super) enum ReadyMessages<T> {
-    /// Strictly by priority, then by arrival. A message that comes back takes its old place.
+    /// A classic queue delivers strictly by priority, then by arrival. A requeued message gets its old position.
     Classic {
         max_priority: u8,
         messages: BTreeMap<(Reverse<u8>, u64), QueuedMessage<T>>,
     },
-    /// Messages that came back are first, in the order of their return. Then two urgent ones go before each normal one
-    /// (`rabbit_fifo_q`).
+    /// A quorum queue delivers requeued messages first, in the order of their return. Then it delivers two
+    /// high-priority messages before each normal one (`rabbit_fifo_q`).
     Quorum {
         returned: VecDeque<QueuedMessage<T>>,
         high: VecDeque<QueuedMessage<T>>,
         normal: VecDeque<QueuedMessage<T>>,
-        /// Deliveries in this [`ROUND`].
+        /// The number of deliveries so far in the current [`ROUND`].
         turn: u8,
     },
 }
