@@ -21,7 +21,7 @@ pub(super) trait Invariant {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken>;
 }
 
-/// An invariant that remembers nothing is a function.
+/// A plain function can serve as an invariant that needs no state.
 impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
         self(moment)
@@ -30,11 +30,12 @@ impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
 
 /// A condition that must hold for one group's work on one topic.
 pub(super) trait GroupInvariant {
-    /// As [`Invariant::check`].
+    /// Like [`Invariant::check`], but for the topic and group of `focus`.
     fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken>;
 }
 
-/// Checks a rule for each topic and group whose settings promise it, with a memory for each.
+/// Runs one instance of a `GroupInvariant`, with its own state, for each topic and group whose settings guarantee the
+/// invariant.
 pub(super) struct EachGroup<T>(Vec<((usize, usize), T)>);
 
 impl<T: GroupInvariant + Default> EachGroup<T> {
@@ -60,16 +61,17 @@ pub(super) struct Moment<'a> {
     pub(super) world: &'a World,
     /// The committed records, and what Kafka allows to be lost.
     pub(super) history: &'a History,
-    /// The last event before the step.
+    /// The id of the last event before the step.
     pub(super) seen: EventId,
     /// The nodes that handled an input in this step.
     pub(super) touched: NodeSet,
-    /// The checks of the invariant that is looking.
+    /// The check counters of the invariant that is running.
     pub(super) checks: &'a RefCell<CheckCount>,
 }
 
 impl Moment<'_> {
-    /// Counts a check that Kafka may be exempt from. Returns whether it applies.
+    /// Counts a check as applied or as waived. Returns whether the check must be made, which is when `waiver` is
+    /// `None`.
     pub(super) fn applies(&self, waiver: Option<Waiver>) -> bool {
         self.checks.borrow_mut().count(waiver)
     }
@@ -89,7 +91,8 @@ impl Moment<'_> {
         self.world.names().partition(partition)
     }
 
-    /// The settings of a producer, or those of the producers that a relay is a copy of.
+    /// Returns the config of a producer node. A relay (the producer inside a consumer application) has the producer
+    /// config of its group's first topic.
     pub(super) fn producer(&self, node: NodeId) -> &ProducerConfig {
         let (world, setup) = (self.world, self.world.setup());
         let topic = world
@@ -103,8 +106,8 @@ impl Moment<'_> {
         &setup.topics[topic.unwrap_or(0)].producer
     }
 
-    /// Whether a node is a consumer with `isolation.level=read_committed`. Those of retries and dead letters have that
-    /// if these are written in transactions.
+    /// Whether a node is a consumer with `isolation.level=read_committed`. Consumers of retry and dead-letter topics
+    /// use that level if their application has transactions.
     pub(super) fn reads_committed(&self, node: NodeId) -> bool {
         let group = self
             .world
@@ -141,12 +144,11 @@ impl Moment<'_> {
     }
 }
 
-/// Whether a group has `isolation.level=read_committed`. Kafka Streams sets that with `exactly_once_v2`
-/// All invariants with their state.
+/// Runs all invariants after every step of a world, and holds their state and the history.
 pub(super) struct Checker {
     history: History,
     invariants: Vec<(&'static str, Box<dyn Invariant>, RefCell<CheckCount>)>,
-    /// The checks of the last look at the storm's recovery.
+    /// The check counts of the latest attempt to verify that the cluster has recovered from the storm.
     recovery: RefCell<Coverage>,
     seen: EventId,
 }
@@ -170,17 +172,18 @@ impl Checker {
         &self.history
     }
 
-    /// Begins a look at the storm's recovery. Only the checks of the last one count.
+    /// Resets the check counts before an attempt to verify that the cluster has recovered. Only the last attempt counts
+    /// towards coverage.
     pub(super) fn begin_recovery(&self) {
         self.recovery.take();
     }
 
-    /// As [`Moment::applies`], for the part of the recovery with that name.
+    /// Like [`Moment::applies`], but for the recovery check called `name`.
     pub(super) fn applies(&self, name: &'static str, waiver: Option<Waiver>) -> bool {
         self.recovery.borrow_mut().entry(name).or_default().count(waiver)
     }
 
-    /// The checks so far.
+    /// Returns how often each invariant and each recovery check was applied or waived so far.
     pub(super) fn coverage(&self) -> Coverage {
         let steps = self
             .invariants

@@ -3,20 +3,22 @@
 use crate::Waiver;
 use std::collections::BTreeMap;
 
-/// The checks of each invariant in one storm, by its name.
+/// The check counts of one storm, by the name of the invariant.
 pub type Coverage = BTreeMap<&'static str, CheckCount>;
 
-/// The checks of one invariant. A check is one look at one thing: a batch, a commit, a new leader.
+/// How often one invariant was applied or waived. A check examines one thing, such as a batch, a commit or a new
+/// leader.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct CheckCount {
-    /// The checks that could have failed.
+    /// The number of checks that were made, and so could have failed.
     pub applied: u64,
-    /// The checks that were left out, by their reason.
+    /// The number of checks that were skipped, for each waiver.
     pub waived: BTreeMap<Waiver, u64>,
 }
 
 impl CheckCount {
-    /// Counts a check. Returns whether it applies.
+    /// Counts a check as applied or as waived. Returns whether the check must be made, which is when `waiver` is
+    /// `None`.
     pub(super) fn count(&mut self, waiver: Option<Waiver>) -> bool {
         match waiver {
             None => self.applied += 1,

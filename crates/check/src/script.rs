@@ -1,14 +1,14 @@
-//! What the settings and the actions of a storm allow Kafka to do.
+//! Tracks which of Kafka's guarantees the settings and actions of a storm weaken.
 //!
-//! Every exemption starts here. This module reads the setup and its list of actions, and nothing that a node reports.
+//! Every waiver starts here. This module reads the setup and its list of actions, and nothing that a node reports.
 //!
-//! For a new fault or action that lets Kafka break a promise:
+//! For a new fault or action that lets Kafka break a guarantee:
 //!
-//! 1. Note it in [`Script::note`].
+//! 1. Record it in [`Script::note`].
 //! 2. Give it a [`Waiver`](crate::Waiver), unless one fits.
 //! 3. Use it where the history tracks what it harms. Lost records are in `history/promise.rs`, removed records in
 //!    `history/removal.rs`, forgotten sequence numbers in `history/numbering.rs`, and transactions in
-//!    `history/transactions.rs`. The invariants ask there, through `Moment::applies`.
+//!    `history/transactions.rs`. The invariants get their waivers from there, and pass them to `Moment::applies`.
 
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use partitura_engine::base::{BrokerId, BrokerSet, Micros, NodeId, Offset};
@@ -27,20 +27,21 @@ pub(super) struct Script {
     /// The actions that are still to come, the next one last.
     coming: Vec<(Micros, Command)>,
     topics: BTreeMap<String, TopicScript>,
-    /// For the topics of Kafka, Connect and the schema registry.
+    /// The settings and actions for the compacted internal topics of Kafka, Connect and the schema registry.
     compacted: TopicScript,
-    /// For all other topics that the setup does not list.
+    /// The settings and actions for any topic that is neither internal nor listed in the setup.
     plain: TopicScript,
     lost_disks: BrokerSet,
     /// The brokers whose machines have lost power.
     power_cuts: BrokerSet,
     /// The groups whose positions or offsets an action has moved.
     moved: BTreeSet<String>,
-    /// The groups of which an action has ended or frozen a consumer.
+    /// The groups in which an action has stopped, crashed or paused a consumer.
     interrupted: BTreeSet<String>,
 }
 
-/// What the script allows for one topic. A request can be delayed or lost, so a later action takes nothing back.
+/// The settings and actions of a storm that weaken the guarantees of one topic. A request can be delayed or lost, so a
+/// later action never restores a guarantee.
 #[derive(Debug, Clone)]
 pub(super) struct TopicScript {
     /// Whether `unclean.leader.election.enable` was ever on.
@@ -51,7 +52,7 @@ pub(super) struct TopicScript {
     pub(super) sets_minimum: bool,
     /// Whether an administrator has asked to delete the topic.
     pub(super) is_deleted: bool,
-    /// The settings of its logs, with the shortest retention and all cleanup policies so far.
+    /// The topic's log config, with the shortest retention and all cleanup policies that it has had so far.
     pub(super) log: LogConfig,
     /// The calls of `delete-records`: time, partition and offset.
     pub(super) deletions: Vec<(Micros, u16, Offset)>,
@@ -70,8 +71,8 @@ impl TopicScript {
     }
 }
 
-/// The lowest and the highest level that a feature can have in a run. Nodes learn of a change at different times, so
-/// the whole run gets the weaker promise.
+/// Returns the range of levels that a feature can have in a run. Nodes learn of a change at different times, so the
+/// whole run gets the weaker guarantee.
 pub(super) fn levels_of(feature: Feature, setup: &Setup) -> RangeInclusive<u8> {
     let asked = setup.commands.iter().filter_map(|(_, command)| match command {
         Command::Finalize(version) => Some(feature.level_at(version.metadata_level())).filter(|level| *level > 0),
@@ -95,7 +96,8 @@ impl Script {
             let script = TopicScript::new(topic.log.clone(), topic.unclean_leader_election.unwrap_or(unclean));
             topics.insert(topic.name.clone(), script);
         }
-        // Retry topics, dead-letter topics and internal changelogs take the setting of their group's topic.
+        // Retry topics, dead-letter topics and internal changelogs inherit `unclean.leader.election.enable` from their
+        // group's topic.
         for (index, group) in setup.groups.iter().enumerate() {
             if let Some(name) = setup.internal_changelog(index) {
                 let inputs = setup.topics_of(index).into_iter().map(|topic| &setup.topics[topic]);
@@ -163,19 +165,20 @@ impl Script {
         self.moved.contains(group)
     }
 
-    /// Whether an action has ended or frozen a consumer of the group, so that it may read records again.
+    /// Whether an action has stopped, crashed or paused a consumer of the group, so that the group may read records
+    /// again.
     pub(super) fn has_interrupted(&self, group: &str) -> bool {
         self.interrupted.contains(group)
     }
 
-    /// Takes the actions up to that time into account.
+    /// Records all actions that are scheduled up to and including the time `until`.
     pub(super) fn advance(&mut self, until: Micros, world: &World) {
         while let Some((at, command)) = self.coming.pop_if(|(at, _)| *at <= until) {
             self.note(at, &command, world);
         }
     }
 
-    /// Notes what an action allows from now on.
+    /// Records which guarantees an action weakens from now on.
     fn note(&mut self, at: Micros, command: &Command, world: &World) {
         let (setup, (name, command)) = (world.setup(), command.split());
         let name = match command {

@@ -5,22 +5,22 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, readable};
 use std::fmt;
 
-/// A broken invariant: the message, and the event that shows the fault.
+/// The error that an invariant returns: a message, and the event that shows the violation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Broken {
-    /// The message for a person.
+    /// A human-readable description of the violation.
     pub(super) message: String,
-    /// The event that shows the fault; `None` means the last event of the step.
+    /// The event that shows the violation. `None` means the last event of the step.
     pub(super) event: Option<EventId>,
 }
 
 impl Broken {
-    /// A fault without a particular event.
+    /// Creates a violation that points to no particular event.
     pub(super) fn new(message: String) -> Self {
         Self { message, event: None }
     }
 
-    /// A fault that an event shows.
+    /// Creates a violation that points to `event`.
     pub(super) fn at(event: EventId, message: String) -> Self {
         Self {
             message,
@@ -38,16 +38,16 @@ pub struct Violation {
     pub seed: u64,
     /// The virtual time.
     pub at: Micros,
-    /// The message for a person.
+    /// A human-readable description of the violation.
     pub message: String,
-    /// The event that shows the fault, then its cause, the cause of that, and so on.
+    /// The causal chain: the event that shows the violation, then its cause, and so on.
     pub chain: Vec<Event>,
-    /// The chain as readable lines.
+    /// The events of `chain`, each as a readable line.
     pub lines: Vec<String>,
 }
 
 impl Violation {
-    /// Adds time, seed and causal chain from the world.
+    /// Builds the full report from an invariant's error, with the time, seed and causal chain from the world.
     pub(super) fn from_broken(invariant: &'static str, broken: Broken, world: &World) -> Self {
         let trace = world.trace();
         let chain = trace.chain(broken.event.unwrap_or(trace.count()));
@@ -63,7 +63,7 @@ impl Violation {
     }
 }
 
-/// The most lines of a chain that are printed.
+/// The maximum number of lines of a causal chain that are printed.
 const SHOWN: usize = 24;
 
 impl fmt::Display for Violation {

@@ -1,4 +1,4 @@
-//! The reasons for which Kafka does not make a promise.
+//! Waivers: the known cases in which a guarantee of Kafka does not hold.
 
 macro_rules! waivers {
     ($($(#[$doc:meta])+ $waiver:ident = $name:literal,)*) => {
@@ -24,13 +24,13 @@ macro_rules! waivers {
 }
 
 waivers! {
-    /// The client's settings do not ask for the promise: `acks=1`, no idempotence, or commits before processing.
+    /// The client's settings do not ask for the guarantee: `acks=1`, no idempotence, or commits before processing.
     Settings = "settings",
     /// An unclean election that a setting or an administrator has allowed.
     UncleanElection = "unclean election",
-    /// More disks were lost than `min.insync.replicas` covers.
+    /// More disks were lost than `min.insync.replicas` can tolerate.
     LostDisk = "lost disk",
-    /// More machines have lost unflushed records in a power cut than `min.insync.replicas` covers.
+    /// More machines have lost unflushed records in a power cut than `min.insync.replicas` can tolerate.
     PowerCut = "power cut",
     /// An administrator has changed `min.insync.replicas`.
     ChangedMinimum = "changed minimum",
@@ -48,7 +48,8 @@ waivers! {
     MissedMarker = "missed marker",
     /// Compaction has removed the first records of a leader epoch, so a follower was not told to truncate its log.
     CompactedEpoch = "compacted epoch",
-    /// `delete-records` has put the log start offset inside a batch, and a follower has truncated its log to there.
+    /// `delete-records` has put the log start offset inside a batch, and a follower has truncated its log to that
+    /// offset.
     CutInsideBatch = "cut inside a batch",
     /// A leader could not know the sequence numbers of a producer's earlier batches.
     ForgottenBatch = "forgotten batch",
@@ -56,7 +57,7 @@ waivers! {
     LateRequest = "late request",
     /// An application has called `seek()`, or an administrator has reset the group's offsets.
     Moved = "seek or reset",
-    /// A group with retry topics reads records again, which then follow later ones.
+    /// A group with retry topics reads records again, so they are processed after later records.
     ReadAgain = "read again",
     /// An administrator has deleted the topic.
     DeletedTopic = "deleted topic",

@@ -1,5 +1,5 @@
-//! The history of all partitions, with full knowledge of the cluster: the committed records, and what Kafka
-//! allows to be lost.
+//! The checker's own history of all partitions, built with full knowledge of the cluster: the committed records, and
+//! which of them Kafka may lose.
 
 pub(crate) mod numbering;
 pub(crate) mod offsets;
@@ -36,7 +36,7 @@ pub(super) struct History {
     replicas: BTreeMap<(BrokerId, PartitionId), Snapshot>,
     /// Replicas whose log was lost, until they are complete again.
     emptied: BTreeSet<(BrokerId, PartitionId)>,
-    /// The groups that have restored a state from a deposed leader, which lacked committed records.
+    /// The groups that have restored state from a stale leader, which lacked committed records.
     short_restores: BTreeSet<GroupId>,
     changes: Vec<Change>,
     transactions: Transactions,
@@ -44,7 +44,7 @@ pub(super) struct History {
     offsets: GroupOffsets,
     image_version: (u8, Offset),
     image_changed: bool,
-    /// Whether a paused process has continued in the last step. It then handles many inputs at once.
+    /// Whether a paused process has resumed in the last step. Such a process handles many inputs in one step.
     has_resumed: bool,
     eligible_leaders: bool,
     min_isr: u8,
@@ -70,7 +70,7 @@ impl History {
         }
     }
 
-    /// What the storm's settings and actions allow.
+    /// The storm's settings and actions so far, from which all waivers follow.
     pub(super) fn script(&self) -> &Script {
         &self.script
     }
@@ -90,12 +90,12 @@ impl History {
         &self.transactions
     }
 
-    /// The sequence numbers in the committed records.
+    /// The state of idempotent producers' sequence numbers, read from the committed records.
     pub(super) fn numbering(&self) -> &Numbering {
         &self.numbering
     }
 
-    /// The offsets of groups in the committed records.
+    /// The committed offsets of all groups, read from the committed records of `__consumer_offsets`.
     pub(super) fn offsets(&self) -> &GroupOffsets {
         &self.offsets
     }
@@ -119,7 +119,7 @@ impl History {
         of_topic.map(|(id, history)| (*id, history))
     }
 
-    /// Why the partition may lack committed records.
+    /// Returns the waiver under which the partition may lack committed records, or `None` if it must have them all.
     pub(super) fn loss(&self, id: PartitionId) -> Option<Waiver> {
         self.partition(id)?.loss()
     }
@@ -129,29 +129,32 @@ impl History {
         self.partition(id).is_some_and(|history| history.is_deleted)
     }
 
-    /// Why any partition of a topic may lack committed records.
+    /// Returns a waiver under which some partition of the topic may lack committed records, if there is one.
     pub(super) fn topic_loss(&self, name: &str) -> Option<Waiver> {
         self.topic(name).find_map(|(_, history)| history.loss())
     }
 
-    /// Why the group's partition of `__consumer_offsets` may lack committed records.
+    /// Returns the waiver, if any, under which the group's partition of `__consumer_offsets` may lack committed
+    /// records.
     pub(crate) fn group_loss(&self, group: &str, world: &World) -> Option<Waiver> {
         self.loss(partition_of(group, OFFSETS_TOPIC, world.authoritative_image())?)
     }
 
-    /// Why the replicas of a partition need not agree on its transactions.
+    /// Returns the waiver, if any, under which the replicas of a partition may disagree on its transactions.
     pub(super) fn transaction_waiver(&self, id: PartitionId) -> Option<Waiver> {
         self.partition(id)?.transaction_waiver()
     }
 
-    /// Why this part of a transaction need not get the marker that its coordinator has decided on.
+    /// Returns the waiver, if any, under which a transaction may not get, in the partition of `part`, the marker that
+    /// its coordinator has decided on.
     pub(super) fn marker_waiver(&self, part: &Part) -> Option<Waiver> {
         self.loss(part.partition)
             .or(self.transactions.coordinator_loss(part.producer_id))
             .or_else(|| self.is_deleted(part.partition).then_some(Waiver::DeletedTopic))
     }
 
-    /// Why the transactions of a group's members need not be the ones that they have begun and ended.
+    /// Returns the waiver, if any, under which the transactions in the logs may differ from those that the group's
+    /// members began and ended.
     pub(super) fn member_waiver(&self, group: &str, world: &World) -> Option<Waiver> {
         self.transactions.waiver_of(|node| match node {
             NodeId::Relay(number) => world
@@ -161,19 +164,20 @@ impl History {
         })
     }
 
-    /// Why a group's committed offsets need not be those that its members have committed, by themselves or in their
-    /// transactions.
+    /// Returns the waiver, if any, under which a group's stored offsets may differ from those that its members
+    /// committed, directly or in transactions.
     pub(super) fn commit_waiver(&self, group: &str, world: &World) -> Option<Waiver> {
         self.group_loss(group, world)
             .or_else(|| self.member_waiver(group, world))
     }
 
-    /// Whether the replica's log was lost and is not complete yet.
+    /// Whether the replica has lost records, with its disk or in a power cut, and has not caught up again yet.
     pub(super) fn is_emptied(&self, broker: BrokerId, partition: PartitionId) -> bool {
         self.emptied.contains(&(broker, partition))
     }
 
-    /// Takes over the changes of the last step.
+    /// Updates the history after a step. `touched` has the nodes that handled an input, and `seen` is the last event
+    /// before the step.
     pub(super) fn update(&mut self, world: &World, touched: NodeSet, seen: EventId) {
         for change in self.changes.drain(..) {
             if let Some(partition) = self.partitions.get_mut(&change.partition) {
@@ -198,7 +202,8 @@ impl History {
         self.renew_promises(world);
     }
 
-    /// A controller that restarts has an older image for a while, so a deletion is remembered here.
+    /// Marks the partitions of deleted topics. The history remembers this itself, because a restarted controller has an
+    /// older metadata image for a while.
     fn note_deletions(&mut self, world: &World) {
         if !self.script.deletes_topics() {
             return;
@@ -256,8 +261,8 @@ impl History {
         }
     }
 
-    /// Weakens the promises that an event concerns, as far as the script allows it. The event only tells when and
-    /// where an action or a setting has taken effect.
+    /// Weakens the guarantees that an event affects, as far as the storm's settings and actions allow. The event only
+    /// tells when and where an action or a setting has taken effect.
     fn note_exemption(&mut self, event: &Event, world: &World) {
         match (event.fact, event.node) {
             (Fact::Commanded(_), _) => {
@@ -305,7 +310,7 @@ impl History {
         }
     }
 
-    /// Counts the end of a broker's process against the promises of its partitions.
+    /// Records a broker's unclean shutdown or lost disk in the durability guarantee of each of its partitions.
     fn note_end_of(&mut self, broker: BrokerId, fact: Fact, world: &World) {
         // A broker that stops before it knows its registration epoch cannot write the clean shutdown file.
         let knew_its_epoch = world.broker_of(broker).and_then(Broker::registered_epoch).is_some();
@@ -319,7 +324,7 @@ impl History {
                 self.emptied.insert((broker, *id));
             }
             // The active controller applies a record before it is committed. So a replica that it has just deleted or
-            // moved away may be back under the next one.
+            // moved away may be back under the next controller.
             let holds = |image: &MetadataImage| Some(image.partitions.get(id)?.replicas.contains(&broker));
             let has_replica = holds(image).unwrap_or(true)
                 || (world.controllers()).any(|controller| holds(controller.image()) == Some(true));
@@ -331,7 +336,8 @@ impl History {
         }
     }
 
-    /// Adds the records up to the high watermark `to` of the broker that leads in `epoch`.
+    /// Adds the leader's records below the high watermark `to` to the partition's committed records. `epoch` is the
+    /// leader's epoch.
     fn commit(&mut self, world: &World, (leader, id): (BrokerId, PartitionId), epoch: LeaderEpoch, to: Offset) {
         // A reassignment may have deleted this replica meanwhile. Then another one has the committed records.
         let own = world.broker_of(leader).and_then(|broker| broker.replica(id));
@@ -355,7 +361,8 @@ impl History {
         self.read_committed(id, world);
     }
 
-    /// Hands the newly committed batches of a partition to all that read them. That ends with a loss of records.
+    /// Passes the newly committed batches of a partition to the trackers of sequence numbers, transactions, removal and
+    /// group offsets. Once the partition may have lost records, only sequence numbers are tracked.
     fn read_committed(&mut self, id: PartitionId, world: &World) {
         let Some(history) = self.partitions.get_mut(&id) else {
             return;
@@ -380,7 +387,8 @@ impl History {
                 let now = Snapshot::from_replica(replica);
                 let key = (broker.id(), partition);
                 let before = self.replicas.get(&key).copied();
-                // A leader that was paused can make a proposal and drop it in one step, which leaves no difference.
+                // A leader that was paused can propose an ISR change and drop it in one step, which leaves its snapshot
+                // unchanged.
                 if before != Some(now) || self.has_resumed && now.leads {
                     self.replicas.insert(key, now);
                     self.changes.push(Change {
@@ -448,14 +456,14 @@ impl History {
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_copied(replica, before.high_watermark, world.now());
         }
-        // Until the broker has registered again, its leader counts on records that it had before, also uncommitted
-        // ones.
+        // Until the broker has registered again, its leader assumes that it still has its earlier records, including
+        // uncommitted ones.
         if partition.is_complete(replica) && broker.registered_epoch().is_some() {
             self.emptied.remove(&(change.broker, id));
         }
     }
 
-    /// Renews the guarantee of partitions that are fully replicated.
+    /// Restores the durability guarantee of partitions that are fully replicated again.
     fn renew_promises(&mut self, world: &World) {
         if !self.image_changed && self.changes.is_empty() {
             return;
@@ -478,7 +486,8 @@ impl History {
             if partition.promise.is_as_new(effective) {
                 continue;
             }
-            // The controller must know the broker's current process. Losses of earlier processes are in the past.
+            // The broker's current incarnation must be registered with the controller. Losses of earlier incarnations
+            // then no longer matter.
             let is_known = |broker: &Broker| {
                 let registered = image.brokers.get(&broker.id()).filter(|state| !state.fenced);
                 let heard = broker.image().offset >= partition.promise.known_at();
@@ -491,7 +500,8 @@ impl History {
                     && world.is_running((*id_of).into())
                     && replica.is_some_and(|replica| partition.is_complete(replica))
             };
-            // Records unknown to the leader may be written but never committed.
+            // The leader must know the full ISR, too: a metadata record that it has not seen may be written but never
+            // committed.
             let leader = state
                 .leader
                 .and_then(|leader| world.broker_of(leader)?.replica(*id)?.isr());

@@ -10,34 +10,37 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Cases in which Kafka itself does not recognize a duplicate or a gap:
+/// Tracks the sequence numbers of idempotent producers, and the cases in which Kafka itself does not recognize a
+/// duplicate or a gap:
 ///
 /// - A partition accepts any first sequence number of an unknown producer id (KIP-360). So a batch may arrive before
-///   earlier ones that are still on their way to the previous leader. Those are refused, and sent again in a new epoch,
+///   earlier ones that are still in flight to the previous leader. Those are rejected, and sent again in a new epoch,
 ///   together with this batch.
 /// - A follower that has restarted its log at the leader's log start offset knows no producer of the deleted records.
 /// - A leader knows the last [`BATCHES_KEPT`] batches of each producer. If responses of a previous leader are lost, the
-///   producer sends new batches to the next leader before it repeats the old ones. Those are refused as out of order,
+///   producer sends new batches to the next leader before it retries the old ones. Those are rejected as out of order,
 ///   and sent again in a new epoch with all later unacknowledged ones (`TransactionManager.canRetry`).
-/// - A snapshot has only the last batch of each producer (`ProducerStateManager.writeSnapshot`). A replica loads one at
-///   each start, clean or not (`LogLoader.load`, `recoverSegment`), and after each truncation
-///   (`UnifiedLog.rebuildProducerState`). A retry of an earlier batch is then refused in the same way.
-/// - A replica does not know the batches that were compacted before it copied the log.
-/// - A leader checks the timestamps of a batch before it looks for a duplicate. So it refuses the retry of a stored
+/// - A producer snapshot has only the last batch of each producer (`ProducerStateManager.writeSnapshot`). A replica
+///   loads one at each start, clean or not (`LogLoader.load`, `recoverSegment`), and after each truncation
+///   (`UnifiedLog.rebuildProducerState`). A retry of an earlier batch is then rejected in the same way.
+/// - A replica does not know the batches that were compacted before it replicated the log.
+/// - A leader checks the timestamps of a batch before it looks for a duplicate. So it rejects the retry of a stored
 ///   batch that has become too old, and the later ones are sent again in a new epoch
 ///   (`findings/stored-batch-is-refused-as-too-old.sh`).
 /// - A batch that fails for good begins a new epoch, and renumbers the retry of an earlier batch that is in flight. If
-///   that retry is stored and its response is lost, it is stored again (`findings/failed-record-duplicates-another.sh`).
+///   that retry is stored and its response is lost, it is stored again
+///   (`findings/failed-record-duplicates-another.sh`).
 ///
-/// A refusal is excused only if one of these is true of the broker that refused.
+/// A rejection is excused only if one of these cases applies to the broker that rejected the batch.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Numbering {
     producers: BTreeMap<(PartitionId, NodeId), Known>,
-    /// The end of each replica's log when it last loaded a snapshot.
+    /// The log end offset of each replica when it last loaded a producer snapshot.
     loaded_at: BTreeMap<(BrokerId, PartitionId), Offset>,
-    /// The offset at which each replica last restarted its log.
+    /// The offset at which each replica last discarded its log and started an empty one.
     restarted_at: BTreeMap<(BrokerId, PartitionId), Offset>,
-    /// For the leader of each epoch, the offset at which it had last restarted its log.
+    /// For each leader epoch, the offset at which its leader last started an empty log. That leader has no producer
+    /// state from before this offset.
     knows_from: BTreeMap<(PartitionId, LeaderEpoch), Offset>,
     /// The producers with a batch that was [`Follows::Unchecked`].
     unordered: BTreeSet<(PartitionId, NodeId)>,
@@ -48,26 +51,27 @@ pub(crate) struct Numbering {
 #[derive(Debug, Clone, Default)]
 struct Known {
     numbers: Option<(ProducerId, ProducerEpoch)>,
-    /// The offset of its last committed batch.
+    /// The base offset of the producer's last committed batch.
     last_offset: Offset,
     unchecked: bool,
-    /// The offsets of the forgotten batches that were refused. Each excuses the first epoch that begins after it. The
-    /// refusal can come before the batch is committed.
+    /// The offsets of stored batches whose retry was rejected because the broker had forgotten them. Each excuses
+    /// duplicates in the first producer epoch that begins after it. The rejection can come before the batch is
+    /// committed.
     refused: BTreeSet<Offset>,
-    /// Whether a stored batch was refused as too old. Those after it can be sent again in any later epoch, because each
-    /// further refusal begins one.
+    /// Whether the retry of a stored batch was rejected as too old. Later batches can then be sent again in any later
+    /// epoch, because each further rejection bumps the epoch.
     was_too_old: bool,
     /// The ordinals of the batches that are being retried.
     retried: BTreeSet<u32>,
-    /// The ordinals of the batches that were being retried when a later batch failed. Each excuses an epoch that begins
-    /// with it.
+    /// The ordinals of the batches that were being retried when a later batch failed. Each excuses duplicates in a
+    /// producer epoch that begins with that batch.
     renumbered: BTreeSet<u32>,
 }
 
 /// How a committed batch relates to the producer's earlier ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Follows {
-    /// The batch continues them.
+    /// The batch must continue the producer's earlier batches, without duplicates.
     Directly,
     /// The batch starts a new epoch, in which earlier records may be repeated.
     InNewEpoch,
@@ -76,12 +80,12 @@ pub(crate) enum Follows {
 }
 
 impl Numbering {
-    /// Whether Kafka may have stored the producer's batches in another order.
+    /// Whether Kafka may have stored the producer's batches out of order in this partition.
     pub(crate) fn may_be_unordered(&self, partition: PartitionId, producer: NodeId) -> bool {
         self.unordered.contains(&(partition, producer))
     }
 
-    /// Notes which replicas forget sequence numbers, and which batches are refused for that reason.
+    /// Records which replicas lose producer state, and which batches are rejected for that reason.
     pub(super) fn note_event(
         &mut self,
         event: &Event,
@@ -138,7 +142,8 @@ impl Numbering {
         }
     }
 
-    /// Notes which retries a failed batch renumbers.
+    /// Tracks the batches that are being retried, and which of them get new sequence numbers because a later batch has
+    /// failed.
     fn note_retries(&mut self, event: &Event) {
         let (Fact::BatchRetried { partition, ordinal, .. }
         | Fact::BatchAcknowledged { partition, ordinal, .. }
@@ -155,8 +160,8 @@ impl Numbering {
         }
     }
 
-    /// The offset at which a replica has stored the producer's batch with that ordinal, if it cannot recognize the
-    /// batch any more.
+    /// Returns the offset of the producer's stored batch with that ordinal, if the replica can no longer recognize a
+    /// retry of it as a duplicate.
     fn forgotten(
         &self,
         (broker, partition): (BrokerId, PartitionId),
@@ -183,7 +188,8 @@ impl Numbering {
         is_forgotten.then_some(offset)
     }
 
-    /// Notes a committed batch.
+    /// Records a committed batch, and how it follows the earlier batches of its producer. Ignores batches that are not
+    /// from the workload's producers.
     pub(super) fn note(&mut self, partition: PartitionId, entry: &LogEntry) {
         if matches!(entry.batch.producer, NodeId::Producer(_)) {
             let follows = self.follows(partition, entry);

@@ -9,15 +9,16 @@ use std::collections::BTreeMap;
 /// The committed offsets of all groups.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct GroupOffsets {
-    /// By group and partition: the offset of the record in its log, and the committed offset unless it is deleted.
+    /// For each group and partition: the position of its latest record in `__consumer_offsets`, and the committed
+    /// offset (`None` after a tombstone).
     latest: BTreeMap<(GroupId, PartitionId), (Offset, Option<OffsetAndMetadata>)>,
     /// The offsets that were committed in the last step.
     pub(crate) committed: Vec<(GroupId, PartitionId, Offset)>,
 }
 
 impl GroupOffsets {
-    /// Reads a committed batch. `ended` is the part of a transaction that it ends, if it is a marker. Offsets in a
-    /// transaction count from its commit on, unless a later record has replaced them.
+    /// Applies a committed batch. If the batch is a marker, `ended` is the part of the transaction that it ends.
+    /// Offsets in a transaction take effect when it commits, unless a later record has replaced them.
     pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&Part>) {
         if entry.batch.transaction().is_none() {
             self.apply(entry);
@@ -37,19 +38,19 @@ impl GroupOffsets {
         }
     }
 
-    /// The offset that a group has now.
+    /// Returns the group's current committed offset for the partition, or `None` if there is none or it was deleted.
     pub(crate) fn of(&self, group: &GroupId, partition: PartitionId) -> Option<OffsetAndMetadata> {
         self.latest.get(&(group.clone(), partition))?.1.clone()
     }
 
-    /// Each group and partition that ever had an offset, with its offset now.
+    /// Returns each group and partition that ever had a committed offset, with the current offset (`None` if deleted).
     pub(crate) fn all(&self) -> impl Iterator<Item = (&GroupId, PartitionId, Option<OffsetAndMetadata>)> {
         let all = self.latest.iter();
         all.map(|((group, partition), (_, offset))| (group, *partition, offset.clone()))
     }
 }
 
-/// The offsets that a batch sets or deletes.
+/// Returns the group offsets that a batch of `__consumer_offsets` sets. `None` stands for a tombstone.
 pub(crate) fn offsets_in(entry: &LogEntry) -> impl Iterator<Item = (&GroupId, PartitionId, Option<OffsetAndMetadata>)> {
     let records = entry.batch.coordinator_records().iter();
     records.filter_map(|record| match record {

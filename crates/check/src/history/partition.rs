@@ -12,10 +12,9 @@ use std::sync::Arc;
 /// The history of one partition.
 #[derive(Debug, Clone)]
 pub(crate) struct PartitionHistory {
-    /// The name of its topic.
     pub(super) topic: Arc<str>,
     pub(super) script: TopicScript,
-    /// Everything below the highest high watermark of any leader.
+    /// All batches below the highest high watermark that any leader has reached.
     committed: Vec<LogEntry>,
     /// Number of committed batches that [`PartitionHistory::take_unread`] has returned.
     read: usize,
@@ -23,19 +22,22 @@ pub(crate) struct PartitionHistory {
     pub(super) cut: bool,
     /// Whether committed records were ever lost.
     has_lost: bool,
-    /// The first committed offset that is missing here, because its leader had removed it already.
+    /// The first committed offset that the history lacks, because the leader had removed the record before the checker
+    /// saw it.
     unseen: Option<Offset>,
-    /// The highest log start offset of any replica, as far as the script allows it. A follower may keep other records
-    /// before it, because its leader has forgotten those epochs.
+    /// The highest log start offset of any replica, as far as retention and `delete-records` justify it. A follower may
+    /// keep divergent records before this offset, because its leader has forgotten those epochs.
     deleted_before: Offset,
-    /// The highest offset of a `delete-records` that was not beyond the high watermark.
+    /// The highest offset that `delete-records` was called with, among the calls that were not beyond the high
+    /// watermark.
     asked_before: Offset,
     has_missed_marker: bool,
-    /// Whether a controller has deleted its topic, as the script asks.
+    /// Whether an action has asked to delete the partition's topic, and a controller has done so.
     pub(super) is_deleted: bool,
-    /// The highest epoch with a leader.
+    /// The highest leader epoch in which a broker has led the partition.
     pub(super) epoch: LeaderEpoch,
-    /// A leader, its partition epoch, and the replicas whose entry into the ISR it has proposed and then dropped.
+    /// The latest withdrawn ISR expansion: the leader, its partition epoch, and the replicas that it proposed and then
+    /// dropped.
     pub(super) withdrawn: Option<(BrokerId, u32, BrokerSet)>,
     pub(super) promise: Promise,
     pub(super) removal: Removal,
@@ -62,12 +64,11 @@ impl PartitionHistory {
         }
     }
 
-    /// The name of its topic.
     pub(crate) fn topic(&self) -> &str {
         &self.topic
     }
 
-    /// What the storm allows for its topic.
+    /// The storm's settings and actions for this partition's topic.
     pub(crate) fn script(&self) -> &TopicScript {
         &self.script
     }
@@ -77,7 +78,7 @@ impl PartitionHistory {
         &self.committed
     }
 
-    /// The committed batches that have offsets from `from` to before `to`.
+    /// Returns the committed batches that overlap the offsets `from..to`.
     pub(crate) fn committed_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
         let index = self.committed.partition_point(|entry| entry.end_offset() <= from);
         let entries = self.committed[index..].iter();
@@ -109,43 +110,47 @@ impl PartitionHistory {
         self.has_lost
     }
 
-    /// The first committed offset that is missing here, because its leader had removed it already.
+    /// The first committed offset that the history lacks, because the leader had removed the record before the checker
+    /// saw it. `None` if the history is complete.
     pub(crate) fn unseen(&self) -> Option<Offset> {
         self.unseen
     }
 
-    /// The highest epoch with a leader.
+    /// The highest leader epoch in which a broker has led the partition.
     pub(crate) fn epoch(&self) -> LeaderEpoch {
         self.epoch
     }
 
-    /// Kafka's guarantee for the next election.
+    /// The durability guarantee, which says whether the next leader must have all committed records.
     pub(crate) fn promise(&self) -> &Promise {
         &self.promise
     }
 
-    /// Why committed records were lost, or may be lost from now on.
+    /// Returns the waiver under which committed records were lost, or may be lost from now on. `None` if the partition
+    /// must have them all.
     pub(crate) fn loss(&self) -> Option<Waiver> {
         self.promise.void()
     }
 
-    /// Why the replicas need not agree on which transactions are open, committed or aborted.
+    /// Returns the waiver, if any, under which the replicas may disagree on which transactions are open, committed or
+    /// aborted.
     pub(crate) fn transaction_waiver(&self) -> Option<Waiver> {
         self.loss().or(self.has_missed_marker.then_some(Waiver::MissedMarker))
     }
 
-    /// The replicas that this leader has proposed for the ISR in its present state, and does not count any more.
+    /// Returns the replicas that `leader` has proposed for the ISR in its current partition epoch, and has since
+    /// dropped from the proposal.
     pub(crate) fn withdrawn_by(&self, leader: BrokerId, replica: &Replica) -> BrokerSet {
         let is_now = |(by, epoch, _): &(BrokerId, u32, BrokerSet)| (*by, *epoch) == (leader, replica.partition_epoch());
         self.withdrawn.filter(is_now).map(|(.., set)| set).unwrap_or_default()
     }
 
-    /// The rules for removing its records.
+    /// The tracker of which records retention and compaction may remove.
     pub(crate) fn removal(&self) -> &Removal {
         &self.removal
     }
 
-    /// The offset before which a replica has deleted the records, and was allowed to.
+    /// The offset before which some replica has legitimately deleted the records, by retention or `delete-records`.
     pub(crate) fn deleted_before(&self) -> Offset {
         self.deleted_before
     }
@@ -159,13 +164,14 @@ impl PartitionHistory {
         offset < self.deleted_before || self.committed_at(offset).is_some_and(may_compact)
     }
 
-    /// The offsets of all committed copies of a record.
+    /// Returns every offset at which a record is committed, including duplicates. `record` is its subject and sequence
+    /// number.
     pub(crate) fn offsets_of(&self, record: (KeyId, u32)) -> impl Iterator<Item = Offset> {
         let records = self.committed.iter().flat_map(LogEntry::records);
         records.filter_map(move |(offset, own)| ((own.subject, own.sequence) == record).then_some(offset))
     }
 
-    /// Number of committed batches at the start of the replica's log.
+    /// Returns how many committed batches, counted from the first, the replica's log agrees with.
     pub(crate) fn agreed_with(&self, replica: &Replica) -> usize {
         let mut theirs = replica.log.entries_from(0).peekable();
         let agrees = |ours: &&LogEntry| {
@@ -185,8 +191,9 @@ impl PartitionHistory {
         self.stands_for(replica.log.entries_from(entry.base_offset).next(), entry, replica)
     }
 
-    /// `next` is the replica's first batch that ends after the start of `entry`. Whether a gap in a compacted log is
-    /// right is the matter of the invariant `compaction-keeps-latest`.
+    /// Whether the replica has `entry`, or may have removed it by retention or compaction. `next` is the replica's
+    /// first batch that ends after the start of `entry`. The invariant `compaction-keeps-latest` checks the gaps in a
+    /// compacted log.
     fn stands_for(&self, next: Option<&LogEntry>, entry: &LogEntry, replica: &Replica) -> bool {
         let is_reached = entry.end_offset() <= replica.log.end();
         match next.filter(|next| next.base_offset < entry.end_offset()) {
@@ -202,7 +209,8 @@ impl PartitionHistory {
         self.committed[from..].to_vec()
     }
 
-    /// Takes over what the actions up to `now` allow. `index` is the number of this partition.
+    /// Updates the topic's settings and actions from `script`, and records the `delete-records` calls made at `now`.
+    /// `index` is the number of this partition.
     pub(super) fn follow(&mut self, script: &TopicScript, index: u16, now: Micros) {
         self.script = script.clone();
         for (at, partition, offset) in &script.deletions {
@@ -213,8 +221,8 @@ impl PartitionHistory {
         }
     }
 
-    /// Adds records up to the leader's high watermark. `was_paused` tells that the leader has handled many inputs in
-    /// this step. It can then have committed records and removed them, so that they are never seen here.
+    /// Adds the leader's records below `high_watermark` to the committed records. `was_paused` means that the leader
+    /// has handled many inputs in this step, so it may have committed and removed records that the history never sees.
     pub(super) fn commit(&mut self, leader: &Replica, high_watermark: Offset, was_paused: bool) {
         let mut end = self.committed_end();
         if high_watermark <= end {
@@ -238,8 +246,9 @@ impl PartitionHistory {
         }
     }
 
-    /// Handles a commit by a deposed leader that does not know it yet. Its successor has the records, unless that one
-    /// may have lost its disk. Then they are lost, although no log of the new epoch ever had them.
+    /// Handles a high watermark advance by a stale leader that does not know of its successor yet. The successor must
+    /// have the records, unless a waiver such as a lost disk applies. In that case, records that it lacks count as
+    /// lost, although no log of the new epoch ever had them.
     pub(super) fn commit_late(&mut self, former: &Replica, to: Offset, successor: Option<&Replica>, was_paused: bool) {
         let is_lost = |successor| {
             // The successor may have committed other records at these offsets. The last batch shows that.
@@ -254,12 +263,13 @@ impl PartitionHistory {
         }
     }
 
-    /// Removes committed records that a new leader does not have, if Kafka allows it to lack them. They are lost.
+    /// Drops the committed records that a new leader lacks from the history, and marks them as lost. Does nothing
+    /// unless a waiver allows the loss.
     pub(super) fn forget_lost(&mut self, leader: &Replica) {
         let Some(why) = self.promise.waiver() else { return };
         let agreed = self.agreed_with(leader);
-        // The leader may also have other records where its predecessor had deleted its own. If its cleaner has removed
-        // them, its epochs still tell: ours ended before that offset in its log.
+        // The leader may also have divergent records at offsets that its predecessor had deleted. If its cleaner has
+        // removed them, its leader epochs still show this: in its log, the epoch of our batch ends before that offset.
         let is_replaced = |ours: &LogEntry| match stored_at(leader, ours.base_offset) {
             Some(theirs) => !is_same(theirs, ours),
             None => {
@@ -280,7 +290,8 @@ impl PartitionHistory {
         self.promise.break_off(why);
     }
 
-    /// Accepts a replica's log start offset, as far as retention or `delete-records` allow it.
+    /// Advances `deleted_before` towards the replica's log start offset, as far as retention or `delete-records`
+    /// justify it.
     pub(super) fn note_start(&mut self, replica: &Replica, now: Micros) {
         let start = replica.log.start();
         if start <= self.deleted_before {
@@ -316,16 +327,17 @@ impl PartitionHistory {
         self.deleted_before = allowed;
     }
 
-    /// Looks for a batch from `from` on that a follower should have truncated, and that its leader cannot tell apart.
-    /// A replica that copies a compacted log begins each epoch at the first batch that is left. As leader it then says
-    /// that the epoch before ends too late (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
+    /// Marks the partition as lossy if the follower has kept a divergent batch, at `from` or later, that its leader's
+    /// epochs cannot reveal. A replica that fetches a compacted log begins each epoch at the first batch that is left.
+    /// As leader, it then reports too high an end offset for the previous epoch
+    /// (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
     pub(super) fn note_kept(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
         let is_kept = |theirs: &LogEntry| {
             let ends = leader.log.end_offset_for(theirs.leader_epoch);
             self.committed_at(theirs.base_offset).is_some_and(|ours| {
                 ours.leader_epoch > theirs.leader_epoch
                     && ends.is_some_and(|end| end.end_offset >= theirs.end_offset())
-                    // After a loss the history does not follow what the cleaner may remove.
+                    // After a loss, the history no longer tracks what the cleaner may remove.
                     && (self.loss().is_some() || ours.records().all(|(offset, _)| self.may_have_removed(offset, now)))
             })
         };
@@ -335,9 +347,10 @@ impl PartitionHistory {
         }
     }
 
-    /// Looks at what a follower has copied from `from` on. If it has batches of a transaction, and was away until the
-    /// leader's cleaner had removed the marker, that transaction stays open in its log, and the producer's next marker
-    /// decides it. Each broker cleans by itself, and `ProducerAppendInfo.append` ignores an empty control batch.
+    /// Checks whether a follower has missed a transaction marker in what it has replicated from `from` on. That happens
+    /// if it has batches of a transaction, and was away until the leader's cleaner had removed the marker. The
+    /// transaction then stays open in its log, and the producer's next marker decides it. Each broker cleans by itself,
+    /// and `ProducerAppendInfo.append` ignores an empty control batch.
     pub(super) fn note_copied(&mut self, follower: &Replica, from: Offset, now: Micros) {
         let is_missed = |marker: &LogEntry| {
             self.removal.is_past_horizon(marker, &self.script.log, now)

@@ -1,9 +1,9 @@
-//! Which committed records Kafka may lose.
+//! The durability guarantee of a partition: when Kafka may lose committed records.
 
 use crate::Waiver;
 use partitura_engine::base::{BrokerId, BrokerSet, Offset};
 
-/// Whether committed records of a partition may be lost, by Kafka's own rules.
+/// The durability guarantee of a partition: whether committed records may be lost, by Kafka's own rules.
 ///
 /// **Committed records are not lost**, except after an unclean leader election or lost disks. With eligible leader
 /// replicas (KIP-966), fewer than `min.insync.replicas` disks may be lost between two moments of full replication.
@@ -14,22 +14,24 @@ use partitura_engine::base::{BrokerId, BrokerSet, Offset};
 /// the ISR, and becomes leader when it returns with an empty log. A power cut that takes unflushed records counts as a
 /// lost disk.
 ///
-/// `min.insync.replicas` is the effective value, as the controller computes it from the replica count of the
-/// topic's first partition (`getTopicEffectiveMinIsr`). Brokers and controller learn of a change at different
-/// times, and disagree until then on whether the high watermark may advance. So the promise is suspended after
-/// a change until all replicas are caught up. It is also suspended in the two races of `races.rs`.
+/// `min.insync.replicas` is the effective value, as the controller computes it from the replica count of the topic's
+/// first partition (`getTopicEffectiveMinIsr`). Brokers and controller learn of a change at different times, and
+/// disagree until then on whether the high watermark may advance. So the guarantee is suspended after a change until
+/// all replicas are caught up. It is also suspended in the two races of `races.rs`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Promise {
     eligible_leaders: bool,
     /// The smallest effective `min.insync.replicas` since all replicas were last caught up.
     min_isr: u8,
-    /// Brokers with a replica that were killed or lost their disk since then.
+    /// The brokers with a replica that were killed or lost their disk since all replicas were last caught up.
     killed: BrokerSet,
-    /// How one of them has lost records since then: with its disk, or in a power cut.
+    /// How a replica has lost records, if one has since all were last caught up: with its disk, or in a power cut.
     disk_lost: Option<Waiver>,
-    /// Set when leader and controller may have disagreed since then: why, and the end of the metadata log at that time.
+    /// The waiver and the end offset of the metadata log, if leader and controller may have disagreed since all
+    /// replicas were last caught up.
     suspended: Option<(Waiver, Offset)>,
-    /// Set after an unclean election, or when committed records were lost while the promise did not hold.
+    /// The waiver that has ended the guarantee for good: after an unclean election, or when committed records were lost
+    /// while the guarantee did not hold.
     void: Option<Waiver>,
 }
 
@@ -45,7 +47,7 @@ impl Promise {
         }
     }
 
-    /// Why the next leader need not have all committed records; `None` if it must.
+    /// Returns the waiver under which the next leader may lack committed records, or `None` if it must have them all.
     pub(crate) fn waiver(&self) -> Option<Waiver> {
         let few = self.eligible_leaders && self.killed.len() < u32::from(self.min_isr);
         self.void
@@ -53,7 +55,7 @@ impl Promise {
             .or(self.suspended.map(|(why, _)| why))
     }
 
-    /// Why committed records may be lost for good.
+    /// The waiver, if any, that has ended the guarantee for good.
     pub(super) fn void(&self) -> Option<Waiver> {
         self.void
     }
@@ -63,7 +65,7 @@ impl Promise {
         self.disk_lost.is_none() && self.suspended.is_none() && self.killed.is_empty() && self.min_isr == min_isr
     }
 
-    /// Restores the promise. Call it when all replicas are caught up and running.
+    /// Restores the guarantee, unless it has ended for good. Call this when all replicas are caught up and running.
     pub(super) fn renew(&mut self, min_isr: u8) {
         self.killed = BrokerSet::default();
         self.disk_lost = None;
@@ -71,17 +73,17 @@ impl Promise {
         self.min_isr = min_isr;
     }
 
-    /// Suspends the promise until all replicas are caught up, and have applied the metadata log up to `known_at`.
+    /// Suspends the guarantee until all replicas are caught up, and have applied the metadata log up to `known_at`.
     pub(super) fn suspend(&mut self, why: Waiver, known_at: Offset) {
         self.suspended = Some((why, known_at));
     }
 
-    /// The metadata offset that each replica must have applied before the promise is renewed.
+    /// The metadata offset that each replica must have applied before the guarantee is restored.
     pub(super) fn known_at(&self) -> Offset {
         self.suspended.map_or(0, |(_, known_at)| known_at)
     }
 
-    /// Ends the promise for good.
+    /// Ends the guarantee for good.
     pub(super) fn break_off(&mut self, why: Waiver) {
         self.void.get_or_insert(why);
     }

@@ -6,16 +6,16 @@ use super::snapshot::Change;
 use partitura_engine::base::{BrokerSet, LeaderEpoch, NodeId};
 use partitura_engine::trace::{Event, Fact};
 
-/// The replicas whose proposed entry into the ISR a leader has dropped in this step, without an answer.
+/// Returns the replicas that a leader had proposed for the ISR, and has dropped in this step before it got a response.
 ///
-/// The answer to a proposal can bring a partition state before the metadata does. `Partition.makeLeader` accepts that
+/// The response to a proposal can bring a partition state before the metadata does. `Partition.makeLeader` accepts that
 /// state a second time, and `updateAssignmentAndIsr` then overwrites the next proposal, which the controller may
 /// already have accepted. `events` are those of the step.
 pub(super) fn withdrawn<'a>(change: &Change, events: impl Iterator<Item = &'a Event>) -> BrokerSet {
     let before = change.before.filter(|before| before.leads);
     let pending = before.map_or_else(BrokerSet::default, |before| without(before.maximal, before.isr));
     let (mut pending, mut dropped) = (pending, BrokerSet::default());
-    // A paused process handles many inputs in one step, and may get several states.
+    // A paused process handles many inputs in one step, and may get several partition states.
     let mut is_same_state = before.is_some_and(|before| before.partition_epoch == change.now.partition_epoch);
     for event in events.filter(|event| event.node == NodeId::from(change.broker)) {
         match event.fact {

@@ -1,19 +1,20 @@
-//! What retention, compaction and `delete-records` may remove from a partition. It follows from the committed records,
-//! the topic's settings and the storm's actions. No log is asked for its start or for its cleaner's progress.
+//! Decides what retention, compaction and `delete-records` may remove from a partition. It uses the committed records,
+//! the topic's settings and the storm's actions, and never a log's own start offset or cleaner progress.
 
 use super::transactions::Part;
 use partitura_engine::base::{GroupId, KeyId, MemberId, Micros, Offset, PartitionId};
 use partitura_engine::log::{ConsumerGroupRecord, CoordinatorRecord, LogConfig, LogEntry, Record, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the committed records of a partition say about their own removal.
+/// Tracks the keys, aborted batches, markers and tombstones of a partition, to decide which committed records may be
+/// removed.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Removal {
     /// The last offset of each key, without records of open or aborted transactions.
     latest: BTreeMap<Key, Offset>,
     /// The base offsets of aborted batches.
     aborted: BTreeSet<Offset>,
-    /// For each marker that ends a transaction here: the base offsets of its batches.
+    /// The base offsets of each transaction's batches, by the offset of the marker that ends the transaction.
     markers: BTreeMap<Offset, Vec<Offset>>,
     /// When each marker, and each batch with a tombstone, was committed. The cleaner cannot have seen it earlier.
     committed_us: BTreeMap<Offset, Micros>,
@@ -24,9 +25,10 @@ pub(crate) struct Removal {
 enum Key {
     Text(KeyId),
     Offset(GroupId, PartitionId),
-    /// A group or a transactional id, or one member. Its record also replaces all its parts.
+    /// The key of a whole group, transactional id or member. A record with this key also replaces the records of all
+    /// its `Part` keys.
     Whole(GroupId, Option<MemberId>),
-    /// One of the records of a consumer group or of a member, by its kind.
+    /// The key of one kind of record of a consumer group, or of one of its members.
     Part(GroupId, Option<MemberId>, &'static str),
 }
 
@@ -58,7 +60,8 @@ impl Key {
 }
 
 impl Removal {
-    /// Notes a batch that was committed `now`. `ended` is the part of a transaction that it ends, if it is a marker.
+    /// Records a batch that was committed at `now`. If the batch is a marker, `ended` is the part of the transaction
+    /// that it ends.
     pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&Part>, now: Micros) {
         let batch = &entry.batch;
         if batch.is_control() || batch.records().iter().any(Record::is_tombstone) {
@@ -98,8 +101,8 @@ impl Removal {
         self.markers.get(&marker.base_offset).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether the cleaner may have removed the record at that index (`Cleaner.shouldRetainRecord`): it is aborted, has
-    /// no key, has a successor, or is an old tombstone. And it is older than `min.compaction.lag.ms`.
+    /// Whether the cleaner may have removed the record at `index` in the batch (`Cleaner.shouldRetainRecord`). The
+    /// record must be older than `min.compaction.lag.ms`, and be aborted, keyless, superseded or an expired tombstone.
     pub(crate) fn may_compact(&self, entry: &LogEntry, index: usize, log: &LogConfig, now: Micros) -> bool {
         let lag_us = log.min_compaction_lag_us;
         let is_young = lag_us > 0 && age(entry.batch.timestamp_at(index), now) < lag_us;
@@ -126,8 +129,8 @@ impl Removal {
         log.cleanup.compact && committed_us.is_some_and(|at| now - at >= log.delete_retention_us)
     }
 
-    /// Whether retention may have deleted the batch, which `bytes_after` bytes follow (`UnifiedLog.deleteOldSegments`).
-    /// A segment's age is that of its youngest record, without those that the cleaner has removed.
+    /// Whether retention may have deleted the batch (`UnifiedLog.deleteOldSegments`). `bytes_after` is the size of the
+    /// log after the batch. A segment's age is that of its newest record that the cleaner has not removed.
     pub(super) fn may_delete(&self, entry: &LogEntry, bytes_after: u64, log: &LogConfig, now: Micros) -> bool {
         let batch = &entry.batch;
         let is_old = |timestamp| log.retention.0.is_some_and(|limit| age(timestamp, now) > limit);

@@ -1,8 +1,8 @@
-//! A restore that ends too early, because a deposed leader has told it where the log ends.
+//! Detects a state restore that ends too early, because a stale leader has reported an old log end offset.
 //!
-//! Kafka Streams asks for that end once, and without a leader epoch (`StoreChangelogReader.endOffsetForChangelogs`). A
-//! leader answers until it learns of its successor: `findings/deposed-leader-tells-an-old-end.sh` shows that on Kafka
-//! 4.4.0.
+//! Kafka Streams requests the end offset once, and without a leader epoch
+//! (`StoreChangelogReader.endOffsetForChangelogs`). A leader responds until it learns of its successor:
+//! `findings/deposed-leader-tells-an-old-end.sh` shows that on Kafka 4.4.0.
 
 use super::History;
 use crate::Waiver;
@@ -11,13 +11,13 @@ use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::sim::World;
 
 impl History {
-    /// Why the state of a group may lack updates that it had committed.
+    /// Returns the waiver, if any, under which a group's restored state may lack updates that the group had committed.
     pub(crate) fn restore_waiver(&self, group: &str) -> Option<Waiver> {
         self.short_restores.contains(group).then_some(Waiver::DeposedLeader)
     }
 
-    /// Notes that a broker has answered a fetch of a consumer. `has_learned` tells whether the broker has got a new
-    /// role for a partition earlier in this step.
+    /// Marks the consumer's group if a stale leader that lacks committed records has served its fetch during a state
+    /// restore. `has_learned` tells whether the broker has got a new role for a partition earlier in this step.
     pub(super) fn note_fetch(
         &mut self,
         world: &World,

@@ -15,7 +15,7 @@ pub(crate) struct Snapshot {
     pub(crate) high_watermark: Offset,
     /// The log start offset.
     pub(crate) start: Offset,
-    /// The first offset on the disk.
+    /// The local log start offset: the first offset on the broker's own disk.
     pub(crate) local_start: Offset,
     /// How often retention or compaction has changed the log.
     pub(crate) rewrites: u32,

@@ -8,7 +8,7 @@ use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The part of a transaction in one partition.
+/// The batches that one transaction has written to one partition.
 #[derive(Debug, Clone)]
 pub(crate) struct Part {
     pub(crate) partition: PartitionId,
@@ -32,28 +32,30 @@ impl Part {
     }
 }
 
-/// What the committed records say about transactions.
+/// The state of all transactions, read from the committed records.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Transactions {
     /// Whether each transaction has an epoch of its own (`transaction.version` 2).
     bumps_epochs: bool,
-    /// Whether some may have one, because the level changes.
+    /// Whether some transactions may have their own epoch, because `transaction.version` is 2 for at least a part of
+    /// the run.
     may_bump_epochs: bool,
     open: BTreeMap<(PartitionId, ProducerId), Part>,
     /// The markers that the coordinators have decided on: partition, producer id, epoch, and whether it commits. Before
     /// `transaction.version` 2, many transactions have one epoch.
     decided: BTreeSet<(PartitionId, ProducerId, ProducerEpoch, bool)>,
-    /// For each producer id: its partition of `__transaction_state`, and the decision that is being carried out.
+    /// For each producer id: its partition of `__transaction_state`, and the decision in progress, if any (`true` for
+    /// commit).
     coordinated: BTreeMap<ProducerId, (PartitionId, Option<bool>)>,
     /// The partitions of `__transaction_state` that may lack committed records.
     lost: BTreeMap<PartitionId, Waiver>,
     /// The producer ids that each client has written with.
     producer_ids: BTreeSet<(NodeId, ProducerId)>,
-    /// The broker from which a client awaits the answer to `EndTxn` or `TxnOffsetCommit`.
+    /// The broker from which each client awaits the response to `EndTxn` or `TxnOffsetCommit`.
     awaited: BTreeMap<NodeId, NodeId>,
     /// The clients whose request or marker may have ended up in a later transaction.
     late: BTreeSet<NodeId>,
-    /// The parts that got their marker in the last step.
+    /// The transactions that got their marker in the last step, with one entry for each partition.
     pub(crate) ended: Vec<(Part, Marker)>,
     /// The states that coordinators stored in the last step.
     pub(crate) states: Vec<TransactionMetadata>,
@@ -73,8 +75,8 @@ impl Transactions {
         self.may_bump_epochs
     }
 
-    /// Notes a client that gives up a connection with an unanswered request. The broker may still handle it, and only
-    /// an epoch of its own protects the next transaction from it (KIP-890).
+    /// Records a client that disconnects while `EndTxn` or `TxnOffsetCommit` is in flight. The broker may still handle
+    /// the request, and only a new epoch for each transaction protects the next one from it (KIP-890).
     pub(super) fn note_event(&mut self, event: &Event) {
         match event.fact {
             _ if self.bumps_epochs => {}
@@ -94,7 +96,7 @@ impl Transactions {
         self.lost.insert(partition, why);
     }
 
-    /// Reads a committed batch. Returns the part that it ends, if it is a marker.
+    /// Applies a committed batch. If the batch is a marker, returns the part of the transaction that it ends.
     pub(super) fn note(&mut self, partition: PartitionId, entry: &LogEntry) -> Option<&Part> {
         for record in entry.batch.coordinator_records() {
             if let CoordinatorRecord::Transaction {
@@ -117,7 +119,8 @@ impl Transactions {
             return None;
         };
         let part = self.open.remove(&(partition, producer_id))?;
-        // A coordinator repeats a marker without an answer. The copy can arrive after the next transaction has begun.
+        // A coordinator resends a marker if it gets no response. The duplicate can arrive after the next transaction
+        // has begun.
         let decision = self.coordinated.get(&producer_id).and_then(|(_, decision)| *decision);
         if !self.bumps_epochs && decision != Some(marker.commit) {
             let clients = self.producer_ids.iter().filter(|(_, id)| *id == producer_id);
@@ -135,7 +138,8 @@ impl Transactions {
         self.states.push(state.clone());
     }
 
-    /// The parts without a marker. Those of a partition that has lost records stay here for ever.
+    /// Returns the transactions that have no marker yet, with one entry for each partition. In a partition that has
+    /// lost records, they stay open for ever.
     pub(crate) fn open(&self) -> impl Iterator<Item = &Part> {
         self.open.values()
     }
@@ -146,8 +150,8 @@ impl Transactions {
             .contains(&(partition, marker.producer_id, marker.epoch, marker.commit))
     }
 
-    /// Why the coordinator of this producer id may have forgotten its transactions. An id that is in no committed state
-    /// can only belong to a coordinator that has lost records.
+    /// Returns the waiver, if any, under which the coordinator of this producer id may have forgotten its transactions.
+    /// An id without committed state can only belong to a coordinator that has lost records.
     pub(crate) fn coordinator_loss(&self, producer_id: ProducerId) -> Option<Waiver> {
         match self.coordinated.get(&producer_id) {
             Some((log, _)) => self.lost.get(log).copied(),
@@ -155,13 +159,15 @@ impl Transactions {
         }
     }
 
-    /// Why the coordinator of any producer id of this client may have forgotten its transactions.
+    /// Returns the waiver, if any, under which the coordinator of one of this client's producer ids may have forgotten
+    /// its transactions.
     pub(crate) fn coordinator_loss_of(&self, client: NodeId) -> Option<Waiver> {
         let mut ids = self.producer_ids.range((client, 0)..=(client, ProducerId::MAX));
         ids.find_map(|(_, id)| self.coordinator_loss(*id))
     }
 
-    /// Why the transactions of these clients need not be the ones that they have begun and ended.
+    /// Returns the waiver, if any, under which the transactions in the logs may differ from those that the clients
+    /// selected by `is_meant` began and ended.
     pub(crate) fn waiver_of(&self, is_meant: impl Fn(NodeId) -> bool) -> Option<Waiver> {
         let mut ids = self.producer_ids.iter().filter(|(client, _)| is_meant(*client));
         let is_late = || self.late.iter().any(|client| is_meant(*client));

@@ -80,14 +80,14 @@ impl Rule {
         };
         let entry = history.committed_at(base_offset);
         let is_committed = entry.is_some_and(|entry| is_it(entry.base_offset, &entry.batch, &batch));
-        // A coordinator that has lost its log gives an epoch out again. The leader then takes new batches for
+        // A coordinator that has lost its log reuses a producer epoch. The leader then mistakes new batches for
         // duplicates.
         let waiver = (moment.producer(event.node).acks != Acks::All)
             .then_some(Waiver::Settings)
             .or(history.loss())
             .or_else(|| moment.history.transactions().coordinator_loss_of(event.node))
-            // A former leader is not told to truncate what lies before its successor's log start offset. So it can
-            // take a retry for a duplicate (`findings/retention-hides-a-divergence-and-a-retry-is-a-duplicate.sh`).
+            // A former leader is not told to truncate records before its successor's log start offset. So it can
+            // mistake a retry for a duplicate (`findings/retention-hides-a-divergence-and-a-retry-is-a-duplicate.sh`).
             .or((!is_committed && base_offset < history.deleted_before()).then_some(Waiver::Removed));
         if !moment.applies(waiver) {
             return Ok(());

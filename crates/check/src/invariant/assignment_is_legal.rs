@@ -1,16 +1,15 @@
-//! Assignments of group coordinators.
+//! Group coordinators hold only legal assignments.
 
 use crate::{Broken, Moment, Waiver};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::Fact;
 
-/// **An assignment is legal**: members only get existing partitions of their topic, and each partition has at most
-/// one owner in a group (`ConsumerPartitionAssignor`). Checked at the coordinator when a group or a member changes its
-/// state.
-/// Holds under all settings, with one exception after `__consumer_offsets` has lost records. The cleaner removes a
-/// member's record for a newer one, which a truncation then takes. A coordinator that loads this log has a member with
-/// partitions and without a subscription.
+/// **An assignment is legal**: members only get existing partitions of their topic, and each partition has at most one
+/// owner in a group (`ConsumerPartitionAssignor`). Checked at the coordinator when a group or a member changes its
+/// state. Holds under all settings, with one exception after `__consumer_offsets` has lost records: the cleaner removes
+/// a member's record because a newer one exists, and a truncation then removes the newer one. A coordinator that loads
+/// this log has a member with partitions but without a subscription.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     if !moment
         .events()

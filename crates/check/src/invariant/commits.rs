@@ -1,4 +1,4 @@
-//! Committed offsets of all groups.
+//! Tracks changes of the committed offsets of all groups, for the invariants on commits.
 
 use crate::Moment;
 use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, Offset, PartitionId};
@@ -16,14 +16,16 @@ pub(super) struct Commit {
     pub(super) group: GroupId,
     pub(super) partition: PartitionId,
     pub(super) offset: Offset,
-    /// The previous offset.
+    /// The previous committed offset, if there was one.
     pub(super) before: Option<Offset>,
-    /// Whether this may be an administrator's reset that has had no effect yet.
+    /// Whether an administrator has requested an offset reset that has not taken effect yet, so that this commit may be
+    /// that reset.
     pub(super) was_reset: bool,
     pub(super) event: EventId,
-    /// The event of the request, if it is known.
+    /// The event of the `OffsetCommit` request, if it is known.
     pub(super) asked: Option<EventId>,
-    /// Whether the request was sent before the previous one, to another broker ([`overtaken`]).
+    /// Whether the offset goes back because this request was sent before that of the previous commit, to another broker
+    /// ([`overtaken`]).
     pub(super) overtaken: bool,
 }
 
@@ -33,7 +35,8 @@ pub(super) struct Commits {
     known: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
     /// The highest leader epoch of a coordinator that has reported commits of the group.
     led_in: BTreeMap<GroupId, LeaderEpoch>,
-    /// Number of resets of a group by an administrator, and how many have taken effect, by partition.
+    /// The number of offset resets that an administrator has requested for each group. `taken` counts those that have
+    /// taken effect in each partition.
     resets: BTreeMap<GroupId, u32>,
     taken: BTreeMap<(GroupId, PartitionId), u32>,
 }
@@ -48,7 +51,7 @@ impl Commits {
                     let group = moment.world.dictionary().key_text(group).clone();
                     *self.resets.entry(group).or_default() += 1;
                 }
-                // A later group with this id starts again.
+                // A later group with the same id starts without committed offsets.
                 (
                     Fact::GroupState {
                         state: GroupStateName::Dead,
@@ -113,8 +116,9 @@ impl Commits {
         })
     }
 
-    /// Offsets that a new coordinator has loaded and that are lower than the known ones: commits that its predecessor
-    /// had written, but not reported. Higher ones may still be lost, and count when they are reported.
+    /// Returns the offsets that a new coordinator has loaded and that are lower than the known ones. Its predecessor
+    /// had written these commits, but not reported them. Higher offsets may still be lost, so they only count once they
+    /// are reported.
     fn found(&mut self, moment: &Moment, group: &Group, event: EventId) -> Vec<Commit> {
         let is_back = |&(partition, offset): &(PartitionId, Offset)| {
             let known = self.known.get(&(group.id().clone(), partition));
@@ -127,8 +131,8 @@ impl Commits {
         commits.collect()
     }
 
-    /// Whether this is a deposed coordinator that was paused, and now reports commits replicated before the change. Its
-    /// successor has loaded them and may have committed more since.
+    /// Whether the broker is a stale coordinator that was paused, and only now reports commits that were replicated
+    /// before it was replaced. Its successor has loaded them and may have committed more since.
     fn is_late(&mut self, moment: &Moment, broker: &Broker, group: &GroupId) -> bool {
         let Some(replica) = place_of(moment, group).and_then(|place| broker.replica(place)) else {
             return false;
@@ -146,15 +150,15 @@ impl Commits {
         taken < wanted
     }
 
-    /// Counts the commit as a reset.
+    /// Counts the commit as an administrator's reset, which uses up one reset for its group and partition.
     pub(super) fn excuse(&mut self, commit: &Commit) {
         *self.taken.entry((commit.group.clone(), commit.partition)).or_default() += 1;
     }
 }
 
-/// Whether a commit was requested before `last`, at another broker. Two connections have no common order: if a client
-/// commits elsewhere, its earlier commit may still be stored later, once that broker coordinates the group again. A
-/// commit names its generation, but not its coordinator.
+/// Whether the commit `event` was requested before the commit `last`, and from another broker. There is no order across
+/// connections: after a client has committed elsewhere, its earlier commit may still be stored once the first broker
+/// coordinates the group again. A commit names its generation, but not its coordinator.
 pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
     let (asked, last) = (requests_of(world, event), requests_of(world, last));
     let is_before = |asked: &CommitRequest, last: &CommitRequest| asked.event < last.event && asked.of != last.of;
@@ -172,7 +176,8 @@ struct CommitRequest {
 /// The requests that may have caused a commit, newest first. If the commit waited for the high watermark, returns all
 /// requests that this advance completed. Several groups may commit the same offset at once.
 fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
-    /// Request, append, two steps to each follower, high watermark, commit.
+    /// The maximum number of causes to follow back from a commit: the request, the append, two events for each
+    /// follower, the high watermark and the commit.
     const STEPS: usize = 12;
     let trace = world.trace();
     let Some(told) = trace.get(commit) else {

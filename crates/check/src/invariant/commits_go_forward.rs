@@ -20,19 +20,22 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     commits: Commits,
-    /// The position that an application was set to, if it differs from the committed offset. Removed when its commits
-    /// have reached it, or when a member starts from the committed offset.
+    /// The position that an application was set to, if it differs from the committed offset. The entry is removed when
+    /// a commit reaches the position, or when a member starts from the committed offset.
     from: BTreeMap<(GroupId, PartitionId), Offset>,
-    /// Partitions whose log was truncated under a reader. It still commits its old position, and then goes back.
+    /// The partitions whose log was truncated under a consumer. The consumer still commits its old position, and then
+    /// goes back.
     truncated: BTreeSet<(GroupId, PartitionId)>,
-    /// For those partitions: the last offset that was processed since. Records of the old log may still be in hand.
-    /// The application commits them first, and goes back only then.
+    /// The last offset that was processed in each partition since its truncation. The application may still hold polled
+    /// records of the old log, and commits them before it goes back.
     processed_since: BTreeMap<(GroupId, PartitionId), Option<Offset>>,
     /// The last position that an application was set to, with its event.
     set_to: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
-    /// The previous such position, if it was higher. Its commit may still be on its way.
+    /// The position that an application was set to before the last one, if it was higher. A commit of that position may
+    /// still be in flight.
     left: BTreeMap<(GroupId, PartitionId), Offset>,
-    /// Where an application continues after `commitSync()` has thrown. The commit may be stored later.
+    /// The offset from which an application continues after `commitSync()` has timed out. The commit may still be
+    /// stored later.
     thrown: BTreeMap<(GroupId, PartitionId), Offset>,
 }
 
@@ -110,7 +113,7 @@ impl Rule {
             self.left.remove(&key);
             return true;
         }
-        // A commit requested before the last `seek()` does not use up that permission.
+        // A commit that was requested before the last `seek()` does not use up the step back that the seek allows.
         let set_at = self.set_to.get(&key).map(|(_, event)| *event);
         let is_older = commit.asked.zip(set_at).is_some_and(|(asked, set)| asked < set);
         let was_cut = goes_back && self.truncated.contains(&key);
@@ -124,7 +127,7 @@ impl Rule {
         if thrown {
             self.thrown.remove(&key);
         }
-        // After a commit from there, the position permits no further step back.
+        // After one commit from the new position, that position allows no further step back.
         if !is_older && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
             self.from.remove(&key);
         }
@@ -132,7 +135,8 @@ impl Rule {
     }
 }
 
-/// How far an application has processed its partitions, if its commits may be ahead of that.
+/// Returns how far a consumer has processed each of its partitions. Empty unless the application commits before
+/// processing, so that its commits may be ahead.
 fn processed(group: &GroupId, node: NodeId, moment: &Moment) -> Vec<(PartitionId, Offset)> {
     let mut members = moment.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));

@@ -16,13 +16,13 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         let Some((history, replica)) = moment.history.partition(id).zip(moment.replica(change.broker, id)) else {
             continue;
         };
-        // Unless the cleaner has run, only what a follower has copied is new.
+        // Unless the cleaner has run, only newly replicated batches need a check.
         let checked = change.before.filter(|before| before.rewrites == now.rewrites);
         let from = checked.map_or(0, |before| before.end).max(history.deleted_before());
         for entry in history.committed_between(from.max(now.start), now.end) {
             let stored = stored_at(replica, entry.base_offset);
             let size = |entry: &LogEntry| (entry.batch.len(), entry.batch.marker());
-            // Another batch at this offset is the matter of `log-matching`.
+            // A different batch at this offset is left to the invariant `log-matching`.
             let is_reduced = stored.is_none_or(|stored| is_same(stored, entry) && size(stored) != size(entry));
             if is_reduced
                 && moment.applies(history.transaction_waiver())
@@ -37,7 +37,8 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     Ok(())
 }
 
-/// The first offset of a committed batch that the replica lacks, and must have.
+/// Returns the first offset of `entry` that the replica lacks although compaction may not remove it, or `None` if there
+/// is no such offset.
 fn wrongly_removed(entry: &LogEntry, history: &PartitionHistory, replica: &Replica, now: Micros) -> Option<Offset> {
     let (removal, log) = (history.removal(), &history.script().log);
     if entry.batch.is_control() {

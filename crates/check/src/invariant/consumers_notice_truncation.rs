@@ -9,17 +9,17 @@ use std::collections::BTreeMap;
 /// **A consumer does not silently continue after lost records**: if an unclean election has replaced records that it
 /// has processed, it is notified before it gets the following ones (KIP-320, `OffsetsForLeaderEpoch`,
 /// `SubscriptionState.maybeValidatePosition`). The same holds for a member that starts from a committed offset with a
-/// leader epoch. `truncation.detection` says which of the two a consumer promises.
+/// leader epoch. `truncation.detection` says which of these two cases a consumer detects.
 ///
 /// Does not apply after a `seek()` back to a record that was fetched but not processed. `KafkaConsumer.seek` with only
-/// an offset has no epoch, so nothing is compared ("this will ensure we skip validation"). Such a seek is recognized
-/// by a repeated fetch.
+/// an offset has no epoch, so nothing is compared ("this will ensure we skip validation"). Such a seek is recognized by
+/// a repeated fetch.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     readings: BTreeMap<(NodeId, PartitionId), ReaderProgress>,
 }
 
-/// A reader's progress in a partition since its position was last set.
+/// A consumer's progress in a partition since its position was last set.
 #[derive(Debug, Default)]
 struct ReaderProgress {
     /// The offset after the last fetched record.
@@ -28,16 +28,17 @@ struct ReaderProgress {
     epoch: Option<LeaderEpoch>,
     /// The last processed record.
     last: Option<Processed>,
-    /// The committed offset that it has started from, with its epoch, until it processes a record.
+    /// The committed offset that the consumer started from, with its leader epoch. Cleared when the consumer processes
+    /// a record.
     resumed: Option<(Offset, LeaderEpoch)>,
-    /// Where the consumer continued after it noticed a truncation. Earlier records were in the application's hands
-    /// then, and are processed all the same.
+    /// The offset at which the consumer continued after it detected a truncation. Earlier records had already been
+    /// polled, and are still processed.
     continued_at: Offset,
 }
 
 impl ReaderProgress {
-    /// Whether its last fetch was answered from a log that an unclean election has replaced. The new log can have one
-    /// of those records at the same offset by chance, from an earlier attempt of its producer.
+    /// Whether the consumer's last fetch was served from a log that an unclean election has replaced. The new log can
+    /// have one of those records at the same offset by chance, from an earlier attempt of its producer.
     fn is_of_former_log(&self, history: &PartitionHistory) -> bool {
         let Some(epoch) = self.epoch else { return false };
         let epoch_before = |end: Offset| Some(history.committed_at(end.checked_sub(1)?)?.leader_epoch);
@@ -55,8 +56,8 @@ struct Processed {
     offset: Offset,
     subject: KeyId,
     sequence: u32,
-    /// The record's epoch is at most this one. The same record in a later epoch was sent again, and has
-    /// its offset by chance.
+    /// An upper bound of the record's leader epoch. The same record in a later epoch is a producer retry that got the
+    /// same offset by chance.
     epoch: Option<LeaderEpoch>,
 }
 
@@ -145,7 +146,8 @@ fn has(history: &PartitionHistory, record: Processed) -> Option<bool> {
     Some((stored.subject, stored.sequence) == (record.subject, record.sequence) && !is_later)
 }
 
-/// Fails if the log has the record `now`, and the one before it `is_replaced`.
+/// Fails if the consumer has read past a truncation without noticing: the log has the record `now`, but `is_replaced`
+/// says that the record before it was replaced.
 fn compare(
     event: &Event,
     id: PartitionId,
@@ -156,7 +158,7 @@ fn compare(
     let Some(history) = moment.history.partition(id) else {
         return Ok(());
     };
-    // A leader forgets the epochs before its log start offset, so it cannot tell where they have ended.
+    // A leader forgets the epochs before its log start offset, so it cannot tell where they ended.
     if !moment.applies((now.offset <= history.deleted_before()).then_some(Waiver::Removed)) {
         return Ok(());
     }
@@ -187,7 +189,8 @@ fn detection(node: NodeId, moment: &Moment) -> Option<TruncationDetection> {
     Some(consumer_of(node, moment)?.config().truncation_detection)
 }
 
-/// The epoch that `__consumer_offsets` has for the offset that a consumer starts from, if the consumer must use it.
+/// Returns the leader epoch that `__consumer_offsets` has for the offset that a consumer starts from. `None` if there
+/// is none, or the consumer need not validate it.
 fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment: &Moment) -> Option<LeaderEpoch> {
     let group = moment.world.group_of(node)?;
     let committed = moment.history.offsets().of(group, partition)?;

@@ -1,4 +1,4 @@
-//! A consumer ends only for a reason that its settings give.
+//! A consumer gets a fatal error only for a reason that follows from its settings.
 
 use crate::script::levels_of;
 use crate::{Broken, Moment, Waiver};
@@ -7,10 +7,10 @@ use partitura_engine::client::consumer::Consumer;
 use partitura_engine::trace::{Fact, FatalError};
 use partitura_engine::wire::Feature;
 
-/// **No consumer is turned away for good.** The other checks ask nothing of a group without consumers, so an end
-/// without a reason would switch them off. Holds unless a second process may have the consumer's `group.instance.id`
-/// (KIP-345), `auto.offset.reset` is `none`, its user may lack a right, `group.version` is switched off, or its group
-/// was deleted or lost.
+/// **No consumer is rejected with a fatal error.** The other invariants require nothing of a group without consumers,
+/// so an unexplained fatal error would disable them. Holds unless a second process may have the consumer's
+/// `group.instance.id` (KIP-345), `auto.offset.reset` is `none`, its user may lack a permission, `group.version` is
+/// switched off, or its group was deleted or lost.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
     if !moment.events().any(|event| is_about_an_end(event.fact)) {

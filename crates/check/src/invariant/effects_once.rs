@@ -1,4 +1,4 @@
-//! Each effect happens once.
+//! A sink that deduplicates applies each record once.
 
 use crate::{Broken, GroupInvariant, Moment};
 use partitura_engine::apps::application::SinkMetrics;

@@ -1,4 +1,5 @@
-//! What both halves of exactly-once have in common: where it is promised, and what a result is.
+//! Helpers for the two exactly-once invariants: when the guarantee applies, and how results are matched to input
+//! records.
 
 use crate::history::History;
 use crate::history::transactions::Part;
@@ -8,23 +9,26 @@ use partitura_engine::base::{KeyId, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 
-/// An input record and its result have the same subject and sequence, apart from the name of the result's source.
+/// The subject and sequence number that identify a record. An input record and its result have the same ones, once the
+/// name of the source is removed from the result's subject.
 pub(crate) type RecordId = (KeyId, u32);
 
-/// Whether the group writes one result for each record, with `exactly_once_v2`. The results of an application with a
-/// state are not numbered like its input. The end of a storm counts those.
+/// Whether the group must write exactly one result for each record: it uses `exactly_once_v2` and is stateless. The
+/// results of a stateful application are not numbered like its input, so they are counted at the end of the storm.
 pub(super) fn is_promised(focus: Focus) -> bool {
     let application = &focus.group().application;
     application.has_transactions() && !application.stream.is_stateful()
 }
 
-/// Whether the application gets the records of this batch. Its retry consumers get no aborted ones.
+/// Whether the application receives the records of this batch. An aborted batch only reaches a `read_uncommitted`
+/// group, and never its retry consumers.
 pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
     let reads_all = !focus.group().reads_committed() && history.topic() == focus.topic().name;
     reads_all || !history.removal().is_aborted(entry)
 }
 
-/// The records of the focused topic whose results the group has written in this batch of the topic `output`.
+/// Returns the input records from the topic of `focus` whose results the group has written in this batch. `output` is
+/// the index of the batch's topic in the setup.
 pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a>) -> impl Iterator<Item = RecordId> {
     let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
     let source = focus.setup().source_name(focus.group, focus.topic, output);
@@ -38,7 +42,8 @@ pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a
     })
 }
 
-/// The group's results in the part of a transaction, each with the index of its topic.
+/// Returns the group's results among the batches that a transaction wrote to one partition, each with the index of its
+/// output topic.
 pub(super) fn results_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(usize, RecordId)> {
     let (setup, topic) = (focus.setup(), moment.history.partition(part.partition));
     let mut outputs = setup.outputs_of(focus.group);
@@ -50,9 +55,10 @@ pub(super) fn results_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(usi
     results.map(|record| (output, record)).collect()
 }
 
-/// Why the records of this input partition need not have one result each: that partition, a partition of its results,
-/// or the log of one of the group's two coordinators has lost records. With `transaction.version` 1, also a late
-/// request of one of the group's producers. The same counts for its retries and dead letters.
+/// Returns the waiver, if any, under which the records of this input partition need not have exactly one result each.
+/// It applies if that partition, a partition of its results, or the log of the group or transaction coordinator has
+/// lost records. With `transaction.version` 1, it also applies after a late request of one of the group's producers.
+/// The group's retry and dead-letter topics count in the same way.
 pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
     let (setup, group) = (focus.setup(), focus.group());
     let keeps_index = group.application.stream.operation == Operation::None && !group.application.sends_on();

@@ -1,11 +1,11 @@
-//! A segment leaves a disk only after its copy.
+//! A local segment is deleted only after it was copied to the remote store.
 
 use crate::history::partition::is_same;
 use crate::{Broken, Moment};
 use partitura_engine::log::LogEntry;
 
-/// **No local segment is freed before its copy**: when a replica's disk gives up batches that are still part of the
-/// log, the remote store has each of them (KIP-405). Always holds.
+/// **No local segment is deleted before it is in the remote store**: when a replica deletes local batches that are
+/// still part of the log, the remote store has each of them (KIP-405). Always holds.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     for change in moment.changes() {
         let Some(before) = change

@@ -1,4 +1,4 @@
-//! The high watermark does not move below the minimum ISR.
+//! The high watermark does not advance while the ISR is smaller than `min.insync.replicas`.
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::NodeId;
@@ -24,7 +24,7 @@ impl Rule {
 
 impl Invariant for Rule {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
-        // A resumed process handles many inputs in one step, so its state at the move is unknown.
+        // A resumed process handles many inputs in one step, so its state when the high watermark advanced is unknown.
         if moment.events().any(|event| event.fact == Fact::ProcessResumed) {
             return Ok(());
         }
@@ -34,14 +34,15 @@ impl Invariant for Rule {
                 && change.now.leads
                 && before.epoch == change.now.epoch
                 && change.now.high_watermark > before.high_watermark;
-            // Logs learn of a changed minimum after everything else (`Broker::configure_logs`).
+            // Logs get a changed `min.insync.replicas` only after the rest of the metadata is applied
+            // (`Broker::configure_logs`).
             let applies = |event: &Event| {
                 event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
             };
             if moment.events().any(applies) {
                 continue;
             }
-            // If the ISR has changed in the same step, it may have been large enough at the move.
+            // If the ISR has changed in the same step, it may have been large enough when the high watermark advanced.
             if !moved || before.isr != change.now.isr {
                 continue;
             }

@@ -14,7 +14,7 @@ pub(super) struct Rule {
     given: BTreeSet<KeyId>,
 }
 
-/// The partition for a key; `None` if the key does not decide.
+/// Returns the partition that the partitioner computes for a key, or `None` if it does not partition by key.
 fn place(ignores_keys: bool, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
     let hash = class.by_key().hash()?;
     if ignores_keys && class.is_built_in() {

@@ -11,16 +11,16 @@ use std::collections::{BTreeMap, BTreeSet};
 /// of the original topic's partition. Records that were given up are ignored, and so are redriven dead letters, because
 /// later records did not wait for them.
 ///
-/// Holds if the relays are idempotent, and nothing is read twice or sent on in vain: a record that is read again
-/// follows later ones. So a partition is only checked while it and its retry topics have one reader each that reads
-/// from a single position on, and no longer after a relay has failed.
+/// Holds if the relays (the producers of retry records) are idempotent, no record is read twice, and no send to a retry
+/// topic fails: a record that is read again follows later ones. So a partition is only checked while it and its retry
+/// topics each have one consumer that reads on from a single position, and only until a relay fails.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     /// The last processed record of each key, by its original offset.
     last: BTreeMap<(u16, KeyId), Offset>,
     /// Partitions that already have a reader.
     read: BTreeSet<(GroupId, PartitionId)>,
-    /// Partitions with records that are read again.
+    /// The indexes of the original partitions that are exempt, because their records may be read again.
     disturbed: Intervals,
     is_over: bool,
 }
@@ -59,7 +59,8 @@ impl GroupInvariant for Rule {
             }
             match (event.fact, event.node) {
                 (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.is_over = true,
-                // A copy whose `send()` has timed out is sent again, after those that were handed over meanwhile.
+                // A retry record whose `send()` has timed out is sent again, after the records that were passed to the
+                // producer meanwhile.
                 (
                     Fact::CopyFailed {
                         partition,

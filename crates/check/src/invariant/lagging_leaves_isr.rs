@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 #[derive(Debug)]
 pub(super) struct Rule {
     lag_time_max_us: Micros,
-    /// Lagging members that their leader has not noticed, with the time since when.
+    /// For each leader and partition: a lagging ISR member that the leader has not noticed yet, and the time since when
+    /// it lags.
     behind: BTreeMap<(BrokerId, PartitionId), (BrokerId, Micros)>,
 }
 
@@ -40,7 +41,7 @@ impl Invariant for Rule {
             let me = broker.id();
             for (id, replica) in broker.replicas() {
                 let lagging = replica.lagging_member(me, now, self.lag_time_max_us);
-                // A partition has one proposal at a time, and the next one waits for the answer.
+                // A partition has one ISR proposal in flight at a time, and the next one waits for the response.
                 let Some(lagging) = lagging.filter(|_| !broker.has_proposed(id)) else {
                     self.behind.remove(&(me, id));
                     continue;

@@ -1,4 +1,4 @@
-//! Leaders and candidates have all committed records.
+//! Leaders, and replicas that may be elected, have all committed records.
 
 use crate::{Broken, Moment};
 use partitura_engine::base::{BrokerId, PartitionId};

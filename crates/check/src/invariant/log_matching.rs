@@ -13,7 +13,8 @@ use std::collections::BTreeMap;
 /// no other replica has.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// The offset up to which a replica has matched; `None` if it need not match.
+    /// The offset up to which each replica has matched the committed records. `None` if a loss of records exempts the
+    /// replica.
     matched: BTreeMap<(BrokerId, PartitionId), Option<Offset>>,
 }
 
@@ -60,15 +61,15 @@ impl Invariant for Rule {
 /// The first offset from `from` on, below the replica's high watermark, that differs from the committed records.
 fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Option<Offset> {
     let below = replica.high_watermark.min(replica.log.end());
-    // A follower keeps what differs before the log start offset, because its leader has forgotten those epochs.
+    // A follower keeps divergent batches before the log start offset, because its leader has forgotten those epochs.
     let from = from.max(replica.log.start());
     let mut at = from;
     for entry in replica.log.entries_from(from) {
         if entry.end_offset() > below {
             break;
         }
-        // A replica may lead before a fetch has told it its leader's log start offset. Two batches
-        // of one epoch never differ.
+        // A replica may become leader before a fetch response has told it the old leader's log start offset. Batches of
+        // the same epoch must still match.
         let is_left_over = |committed: &LogEntry| {
             entry.base_offset < history.deleted_before() && entry.leader_epoch != committed.leader_epoch
         };

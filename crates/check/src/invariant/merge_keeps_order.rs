@@ -6,9 +6,9 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
-/// **The merge step never releases a record before an earlier one of the same subject, unless it has given that one
-/// up**: up to the released sequence number, exactly the given-up records are missing. And **it loses nothing**: each
-/// processed record was released, is held, or was a duplicate. Holds with `order.repair`.
+/// **The merge step never releases a record before an earlier one of the same subject, unless it has given up waiting
+/// for that one**: up to the released sequence number, exactly the abandoned records are missing. And **it loses
+/// nothing**: each processed record was released, is still buffered, or was a duplicate. Holds with `order.repair`.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     came: BTreeMap<KeyId, Intervals>,

@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 pub(super) struct Rule {
     /// The committed records, each with its epoch and the event that led to it.
     committed: Vec<(QuorumEpoch, EventId)>,
-    /// The epoch in which each was committed. It may be later than the record's: a leader commits older records
-    /// together with one of its own.
+    /// The quorum epoch in which each record was committed. It may be later than the record's own epoch, because a
+    /// leader commits older records together with one of its own.
     committed_in: Vec<QuorumEpoch>,
-    /// By controller: the length of its log that has matched, and the last epoch that it led.
+    /// For each controller: the length of its log that has matched, and the last epoch in which it led.
     matched: BTreeMap<u8, (usize, QuorumEpoch)>,
 }
 

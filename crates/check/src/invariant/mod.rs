@@ -57,7 +57,7 @@ use partitura_engine::sim::{Focus, World};
 /// violation is reported.
 pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
     let setup = world.setup();
-    // A relay that is not idempotent may itself change the order or send a record twice.
+    // A relay (the producer of the retry records) that is not idempotent may itself reorder or duplicate records.
     let keeps_order = |focus: Focus| {
         let application = &focus.group().application;
         application.keep_order

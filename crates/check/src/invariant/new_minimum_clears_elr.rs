@@ -1,4 +1,4 @@
-//! A change of `min.insync.replicas` ends the eligibility of replicas.
+//! A change of `min.insync.replicas` clears the eligible leader replicas (ELR).
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::{NodeId, QuorumEpoch, TopicId};
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// left the ISR under the old minimum, so they may lack what is committed under the new one. Holds under all settings.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// The minimum of each topic, as the active controller of each epoch has it.
+    /// The `min.insync.replicas` of each topic, as seen by the active controller of each epoch.
     minimums: BTreeMap<(QuorumEpoch, TopicId), Option<u8>>,
 }
 

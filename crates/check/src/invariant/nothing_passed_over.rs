@@ -10,21 +10,23 @@ use partitura_engine::wire::OffsetSpec;
 use std::collections::BTreeMap;
 
 /// **A group commits an offset only when it has handled every record below**: processed it, skipped it by its policy,
-/// or stored it in another topic, where the same holds for the next group. Work in a transaction is
-/// done only when the application commits it. Deleted records do not count, nor do those that a `seek()`, a reset, or
+/// or stored it in another topic, where the same holds for the next group. Work in a transaction is done only when the
+/// application commits it. Deleted records do not count, nor do those that a `seek()`, a reset, or
 /// `auto.offset.reset=latest` has skipped.
 ///
 /// Holds for every group whose application commits after processing. `enable.auto.commit` can commit unprocessed
 /// records, unless the application stores the offsets.
 ///
-/// It counts offsets, not records. `consumers-notice-truncation` covers the records that take the offsets of lost ones.
+/// The invariant counts offsets, not records. `consumers-notice-truncation` covers the records that take the offsets of
+/// lost ones.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     commits: Commits,
     done: BTreeMap<(GroupId, PartitionId), Intervals>,
-    /// The original positions of records that a consumer has sent on.
+    /// The original partition and offset of each record that a consumer has forwarded to another topic, until the
+    /// record is stored there.
     from: BTreeMap<(NodeId, KeyId, u32), Vec<(PartitionId, Offset)>>,
-    /// The records that each application with exactly-once has processed or sent on in its open transaction.
+    /// The records that each exactly-once application has processed or forwarded in its open transaction.
     in_transaction: BTreeMap<u8, Vec<(PartitionId, Offset)>>,
 }
 
@@ -35,7 +37,8 @@ impl Rule {
         done.add(narrow(from)..narrow(to));
     }
 
-    /// Counts a record that a consumer has processed or stored in another topic. In a transaction, it counts later.
+    /// Marks a record as handled, after a consumer has processed it or stored it in another topic. In a transaction,
+    /// this is deferred until the commit.
     fn finish(&mut self, (node, group): (NodeId, &GroupId), partition: PartitionId, offset: Offset, moment: &Moment) {
         let app = moment.world.consumer_app(node.number());
         if app.is_some_and(|app| app.config().application.has_transactions()) {
@@ -46,7 +49,7 @@ impl Rule {
         }
     }
 
-    /// Counts the work of a transaction that the application commits, and drops that of any other.
+    /// Marks the records of the consumer's open transaction as handled if it commits, and discards them otherwise.
     fn end_transaction(&mut self, consumer: u8, commits: bool, moment: &Moment) {
         let work = self.in_transaction.remove(&consumer).unwrap_or_default();
         if let Some(group) = moment.world.group_of(NodeId::Consumer(consumer)).filter(|_| commits) {
@@ -157,7 +160,7 @@ impl Invariant for Rule {
     }
 }
 
-/// The offset up to which a position may be set without a committed offset that says so.
+/// Returns the highest offset to which a consumer may legitimately set its position without a committed offset.
 fn may_skip_to(group: &str, partition: PartitionId, moment: &Moment) -> Offset {
     let mut members = moment.world.consumers_of(group);
     let starts_late = members.any(|(_, own)| own.config().auto_offset_reset == Some(OffsetSpec::Latest));

@@ -1,4 +1,4 @@
-//! Every record ends in exactly one way.
+//! Every record that is read has exactly one outcome.
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::apps::application::Destination;
@@ -6,16 +6,16 @@ use partitura_engine::base::{EventId, Intervals, KeyId, NodeId, Offset, Partitio
 use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
-/// **Every record that an application reads ends in exactly one way**: processed, skipped by its policy, sent to a
-/// retry topic or a DLQ, or taken as a dead letter. So a consumer finishes the records of a partition in order,
+/// **Every record that an application reads has exactly one outcome**: it is processed, skipped by its policy, sent to
+/// a retry topic or a DLQ, or taken as a dead letter. So a consumer finishes the records of a partition in order,
 /// starting at its position, without repetition or gap. And **records reported as stored in a retry or dead-letter
 /// topic are there**, at that offset.
 ///
-/// Workers end records in any order, and they outlast their partitions. So does an application whose rebalance does not
-/// wait for its work. Such a consumer ends each record at most as often as it has fetched it.
+/// Workers finish records in any order, even after their partition is revoked. So does an application whose rebalance
+/// does not wait for its work. Such a consumer finishes each record at most as often as it has fetched it.
 ///
-/// Together with [`super::nothing_passed_over`], and with all groups at the end of their topics when the storm is
-/// over, every record reaches its end. Holds under all settings; for records that were sent on, while no
+/// Together with [`super::nothing_passed_over`], and with all groups at the end of their topics when the storm is over,
+/// this shows that every record gets an outcome. Holds under all settings. For forwarded records, it holds while no
 /// committed record is lost.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
@@ -24,14 +24,15 @@ pub(super) struct Rule {
     /// The next offset that the consumer must finish, among the records that it polled before its position was set
     /// again.
     in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
-    /// Offsets without a record for the application, from and to.
+    /// The ranges of offsets that have no record for the application. The key has the start of a range, and the value
+    /// is its end.
     gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
-    /// The offsets without a record for the application, from before its position was set again. A log that was
-    /// truncated since has other gaps.
+    /// The ranges of offsets without a record for the application, from before the consumer's position was last set. A
+    /// log that was truncated since has other gaps.
     gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
-    /// Dead letters taken by a consumer. It does not take them again while it holds them.
+    /// The dead letters that each consumer has taken. A consumer does not take one again while it holds it.
     taken: BTreeMap<(NodeId, PartitionId), Intervals>,
-    /// Of consumers that keep no order: how often they have fetched a record, and not ended it.
+    /// For consumers that finish records in any order: how often each record was fetched but not yet finished.
     unended: BTreeMap<(NodeId, PartitionId, Offset), u32>,
 }
 
@@ -61,8 +62,8 @@ impl Rule {
         }
     }
 
-    /// Handles a taken dead letter. Earlier ones that the consumer already holds are not taken again. Markers can lie
-    /// between them.
+    /// Records that a consumer has taken a dead letter. Skips the earlier ones that it already holds, and any
+    /// transaction markers between them.
     fn take(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) {
         let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
         let taken = self.taken.entry((node, partition)).or_default();
@@ -94,7 +95,7 @@ impl Rule {
                 self.gaps_in_hand.retain(|gap, _| !own.contains(gap));
                 self.gaps_in_hand.extend(self.gaps.extract_if(own, |_, _| true));
             }
-            // A truncation may have moved the position while the record was in hand.
+            // A truncation may have moved the position after the record was polled.
             Fact::SoughtBack { partition, offset } => {
                 self.next
                     .entry((node, partition))
@@ -107,7 +108,7 @@ impl Rule {
                 self.in_hand.remove(&(node, partition));
             }
             Fact::ConsumerStarted => self.forget(node),
-            // The record has not ended after all, so the consumer goes back to it.
+            // Forwarding the record has failed, so it has no outcome yet, and the consumer goes back to it.
             Fact::CopyFailed {
                 partition,
                 offset,
@@ -127,7 +128,7 @@ impl Rule {
             Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
-            // A redrive is not an end, because the dead letter was counted before.
+            // A redrive is not an outcome, because the dead letter was counted before.
             Fact::RecordSentOn {
                 partition, offset, to, ..
             } if to != Destination::Main => {
@@ -138,7 +139,8 @@ impl Rule {
         Ok(())
     }
 
-    /// Like [`Rule::note`], for a consumer that keeps no order.
+    /// Like [`Rule::note`], but for a consumer that finishes records in any order: checks that no record is finished
+    /// more often than it was fetched.
     fn count(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
         let (partition, offset) = match fact {
             Fact::ConsumerStarted => {
@@ -180,7 +182,8 @@ impl Rule {
         Ok(())
     }
 
-    /// Whether the record is at the reported position. Unknown after committed records were lost.
+    /// Whether the record is at the reported position. Returns `true` if committed records may be lost, because the
+    /// history cannot tell then.
     fn is_stored(moment: &Moment, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
         let Some(history) = moment.history.partition(partition) else {
             return true;
@@ -220,8 +223,8 @@ impl Invariant for Rule {
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
                 moment.count();
             }
-            // After a failed copy in a transaction, the consumer goes back with the abort, which sets its position.
-            // An application that commits before the acknowledgement does not go back at all.
+            // If forwarding a record fails in a transaction, the consumer goes back with the abort, which sets its
+            // position. An application that commits before the acknowledgement does not go back at all.
             let app = || moment.world.consumer_app(event.node.number());
             if matches!(event.fact, Fact::CopyFailed { .. })
                 && app()

@@ -10,16 +10,17 @@ use std::collections::{BTreeMap, BTreeSet};
 /// **No partition is owned by two members of a group in the same generation.** When a member gets a partition, no other
 /// member of that generation still has it. A removed member that does not know it yet is in an older generation. Holds
 /// under all settings, while the group's log has lost no committed record, because a coordinator that has lost a
-/// generation counts it again. The same happens if a coordinator takes over before a generation is stored, so the
-/// current owners are only checked for groups that have never moved.
+/// generation reuses its number. The same happens if a coordinator takes over before a generation is stored, so the
+/// current owners are only checked for groups that have never changed their coordinator.
 ///
 /// With the consumer protocol a member may learn of a partition late: its heartbeat between the assignment and `poll()`
 /// does not list it yet. If the next generation moves the partition, the coordinator takes that heartbeat as a
 /// confirmation and does not wait (`CurrentAssignmentBuilder.ownsRevokedPartitions`). Then both own it until the first
 /// member has revoked it.
 ///
-/// A new group with the id of a deleted one starts counting again (`GroupMetadataManager.getOrMaybeCreateClassicGroup`,
-/// `getOrMaybeCreateConsumerGroup`). Old members that do not know it yet belong to the deleted group.
+/// A new group with the id of a deleted one restarts its generations
+/// (`GroupMetadataManager.getOrMaybeCreateClassicGroup`, `getOrMaybeCreateConsumerGroup`). Old members that do not know
+/// it yet belong to the deleted group.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     owners: BTreeMap<(GroupId, PartitionId), (u32, NodeId)>,
@@ -34,9 +35,9 @@ impl Invariant for Rule {
         for event in moment.events() {
             match event.fact {
                 Fact::CoordinatorLoaded { partition, groups: 1.. } => _ = self.moved.insert(partition),
-                // The group starts again. Also if a coordinator had answered from a
-                // generation that was written but never committed, as Kafka's does for a
-                // `SyncGroup` in a stable group (`GroupMetadataManager.classicGroupSync`).
+                // The group's generations start over. That also happens if a coordinator had responded from a
+                // generation that was written but never committed, as Kafka's does for a `SyncGroup` in a stable group
+                // (`GroupMetadataManager.classicGroupSync`).
                 Fact::GroupState {
                     state: GroupStateName::Dead,
                     group: Some(group),
@@ -47,7 +48,7 @@ impl Invariant for Rule {
                     group: Some(group),
                     ..
                 } => self.forget(moment.world.dictionary().key_text(group)),
-                // The next coordinator did not find such a generation, and counts it again.
+                // A new coordinator that did not load an uncommitted generation reuses its number.
                 Fact::GroupState {
                     state: GroupStateName::CompletingRebalance,
                     group: Some(group),

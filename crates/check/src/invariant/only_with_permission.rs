@@ -8,19 +8,21 @@ use partitura_engine::wire::{Acl, AclOperation, Api, ResourceType};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// **A broker appends a client's records only if its user may write the topic, and hands out records only if it may
-/// read it** (`KafkaApis.handleProduceRequest`, `handleFetchRequest`). A broker authorises a request once, with the ACLs
-/// that it has applied. So the right must have been there at some moment since the request can have been sent.
+/// **A broker appends a client's records only if its user may write the topic, and returns records only if the user may
+/// read it** (`KafkaApis.handleProduceRequest`, `handleFetchRequest`). A broker authorises a request once, with the
+/// ACLs that it has applied. So the permission must have existed at some moment since the earliest time that the
+/// request can have been sent.
 #[derive(Default)]
 pub(super) struct Rule {
     applied: BTreeMap<BrokerId, AclHistory>,
-    /// When a client sent its fetches to a broker that have no response. A lost one makes later ones seem older.
+    /// The send times of the fetch requests that have no response yet, for each client and broker. A lost request makes
+    /// later ones seem older.
     asked: BTreeMap<(NodeId, BrokerId), VecDeque<Micros>>,
     /// The responses with records, each with its broker and the time of its request.
     answers: BTreeMap<EventId, (BrokerId, Micros)>,
 }
 
-/// The ACLs that a broker has had, each list with the moment of its end.
+/// The lists of ACLs that a broker has had, each with the time until which it applied.
 type AclHistory = Vec<(Arc<[Acl]>, Micros)>;
 
 impl Invariant for Rule {
@@ -58,7 +60,7 @@ impl Invariant for Rule {
     }
 }
 
-/// Records that a broker has taken from a client, or has given to it.
+/// One write or read of records that a broker has served for a client.
 struct Access {
     broker: BrokerId,
     client: NodeId,
@@ -122,7 +124,8 @@ impl Rule {
     }
 }
 
-/// The user that the setup gives to a client. What the client shows does not count, because it may show nothing.
+/// Returns the user that the setup assigns to a client. The client's own login is ignored, because it may not present
+/// one.
 fn user_of(client: NodeId, world: &World) -> Option<String> {
     let setup = world.setup();
     match client {
@@ -138,7 +141,8 @@ fn user_of(client: NodeId, world: &World) -> Option<String> {
     }
 }
 
-/// Reads the ACLs without the engine's authorizer. Only `All` implies Read or Write. Storms name no hosts.
+/// Whether the ACLs allow the user the operation on the topic, decided independently of the engine's authorizer. Only
+/// `All` implies Read or Write. Hosts are ignored, because storms use none.
 fn allows(acls: &[Acl], user: &str, operation: AclOperation, topic: &str, world: &World) -> bool {
     let on_topic = acls.iter().filter(|acl| {
         let is_named = [topic, "*"].contains(&&*acl.name) || acl.is_prefixed && topic.starts_with(&*acl.name);

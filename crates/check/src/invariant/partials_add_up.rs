@@ -1,11 +1,12 @@
-//! Partial counts add up.
+//! The partial counts of a subject add up to its number of processed records.
 
 use crate::{Broken, GroupInvariant, Moment};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 
-/// **The partial counts of all consumers and keys of a subject add up to its processed records**, whatever the rule for
-/// keys was and is. Holds as long as no two subjects share a key, because a partial count belongs to a key.
+/// **The partial counts of all consumers and keys of a subject add up to its processed records**, whichever rule
+/// derives the keys, even if the rule changes. Holds as long as no two subjects share a key, because a partial count
+/// belongs to a key.
 #[derive(Debug, Default)]
 pub(super) struct Rule;
 

@@ -1,4 +1,4 @@
-//! The epochs of the controllers' quorum.
+//! Quorum epochs never go back, and each has at most one leader.
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::{NodeId, QuorumEpoch};

@@ -13,43 +13,44 @@ use partitura_engine::wire::OffsetSpec;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// **With `exactly_once_v2`, each record below the group's committed offset has a committed result** (KIP-98, KIP-447).
-/// Offsets and results come from the logs, so work in an aborted transaction counts for nothing. The marker of a result
-/// can come after that of its offset, and must then commit too. With several outputs, each one has the result. A record
-/// that has failed has a committed copy in a later retry topic or among the dead letters instead, and the groups of the
-/// retry topics are held to the same rule.
+/// Offsets and results come from the logs, so work in an aborted transaction does not count. The marker of a result can
+/// come after that of its offset, and must then commit too. With several outputs, each one has the result. A record
+/// that has failed has a committed retry record or dead letter instead, and the groups of the retry topics must follow
+/// the same rule.
 ///
-/// Holds unless [`waiver`] has a reason. A record needs no result if the failure policy has skipped it, if it was
-/// removed before the group came to it, or if it is before the place at which the group was told to start.
+/// Holds unless [`waiver`] returns a waiver. A record needs no result if the failure policy has skipped it, if it was
+/// removed before the group reached it, or if it is before the offset at which the group was told to start.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// What the group has committed for each record.
+    /// The results, retry records and dead letters that the group has committed, each with its input record.
     committed: BTreeSet<(Written, RecordId)>,
     /// The records that the policy has skipped.
     skipped: BTreeSet<RecordId>,
-    /// The offset up to which the input was looked at.
+    /// The offset up to which each input partition has been checked.
     next: BTreeMap<PartitionId, Offset>,
     /// The records below a committed offset whose result is in an open transaction.
     owed: Vec<(PartitionId, Offset, RecordId)>,
 }
 
-/// What a group writes for a record.
+/// The output of a group for one input record: a result, or a retry record or dead letter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Written {
     /// A result, in the topic with that index.
     Result(usize),
-    /// A copy, in the topic with that [`stage`].
+    /// A retry record or dead letter, in the topic with that [`stage`].
     Copy(usize),
 }
 
-/// The place of a partition's topic on the way of a record that fails, with the role that reads it: 0 for the focused
-/// topic, then its retry topics, then its dead letters.
+/// Returns the index of a partition's topic in the group's retry chain, with the role that reads it: 0 for the topic of
+/// `focus`, then its retry topics, then its dead-letter topic. `None` for any other topic.
 fn stage(partition: PartitionId, moment: &Moment, focus: Focus) -> Option<(usize, Role)> {
     let topic = moment.history.partition(partition)?.topic();
     let roles = [Role::Main].into_iter().chain(focus.group().side_roles());
     roles.enumerate().find(|(_, role)| focus.topic_for(*role) == topic)
 }
 
-/// The group's results and copies in the part of a transaction.
+/// Returns the group's results, retry records and dead letters among the batches that a transaction wrote to one
+/// partition.
 fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, RecordId)> {
     if let Some((stage @ 1.., _)) = stage(part.partition, moment, focus) {
         let copies = part.batches.iter().flat_map(|entry| entry.batch.records());
@@ -63,7 +64,7 @@ fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, Recor
         .collect()
 }
 
-/// Whether a record of that stage has a result in each output, or a copy in a later stage.
+/// Whether a record at that stage of the retry chain has a result in each output, or was forwarded to a later stage.
 fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> bool {
     let mut later = stage + 1..=focus.group().side_roles().len();
     let mut outputs = focus.setup().outputs_of(focus.group);
@@ -124,7 +125,7 @@ impl GroupInvariant for Rule {
         }
         let name = focus.group().name();
         for (group, partition, offset) in commits {
-            // A dead letter is sent back without a transaction.
+            // A dead letter is redriven without a transaction.
             let role = stage(*partition, moment, focus).filter(|(_, role)| *role != Role::DeadLetter);
             if role.is_some_and(|(_, role)| **group == *focus.group().name_for(role)) {
                 self.note_commit(*partition, *offset, moment, focus);

@@ -9,25 +9,26 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group or consumer of
-/// its retries wrote it: in each output, a record has at most as many committed results as the input has copies of it.
-/// Holds unless [`waiver`] has a reason. No storm moves the offsets of such a group back.
+/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group or of its retry
+/// groups wrote it: in each output, a record has at most as many committed results as it has occurrences in the input.
+/// Holds unless [`waiver`] returns a waiver. No storm moves the offsets of such a group back.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// Where each record is in the input.
+    /// The partition and offset of every occurrence of each record in the input.
     inputs: BTreeMap<RecordId, Vec<(PartitionId, Offset)>>,
     /// The offset up to which the input was read.
     read: BTreeMap<PartitionId, Offset>,
-    /// By the index of their topic, and by their record.
+    /// The number of committed results, for each output topic (by its index) and input record.
     results: BTreeMap<(usize, RecordId), usize>,
-    /// The positions that retention had deleted.
+    /// For each partition, the last consumer position that was out of range because retention had deleted it.
     deleted: BTreeMap<PartitionId, Offset>,
-    /// Where `auto.offset.reset` has then moved a consumer back. A new leader's log can start earlier than the old
-    /// one's.
+    /// The partitions in which `auto.offset.reset` has moved a consumer back from a deleted position. A new leader's
+    /// log can start earlier than the old one's.
     gone_back: BTreeSet<PartitionId>,
     /// The dead letters that were redriven to the retry topic.
     redriven: BTreeSet<(PartitionId, Offset)>,
-    /// How often a record got there once more. A redrive has no transaction, so it is repeated if its commit fails.
+    /// The number of duplicate redrives of each record. A redrive has no transaction, so it is repeated if its offset
+    /// commit fails.
     redriven_again: BTreeMap<RecordId, usize>,
 }
 

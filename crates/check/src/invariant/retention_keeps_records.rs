@@ -2,9 +2,9 @@
 
 use crate::{Broken, Moment, Waiver};
 
-/// **A replica's log start offset passes only committed records that may go**: they are older than `retention.ms` by
-/// their timestamps, `retention.bytes` of later records stay, or an administrator has deleted them (KIP-107) or their
-/// topic. Holds as long as the replicas have the same committed records and markers.
+/// **A replica's log start offset passes only committed records that may be deleted**: they are older than
+/// `retention.ms` by their timestamps, at least `retention.bytes` of later records remain, or an administrator has
+/// deleted them (KIP-107) or their topic. Holds as long as the replicas have the same committed records and markers.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     for change in moment.changes() {
         let Some(history) = moment.history.partition(change.partition) else {

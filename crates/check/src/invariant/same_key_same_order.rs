@@ -9,16 +9,18 @@ use partitura_engine::wire::OffsetSpec;
 use std::collections::BTreeMap;
 
 /// **A group handles the records of a key in the order in which their producer has sent them**, through all retries,
-/// elections and rebalances. Each record counts when the group first handles it, because it can come again. That the
-/// records of a key are in one partition is the matter of `keyed-where-hashed`.
+/// elections and rebalances. Only the first time that the group handles a record counts, because it can be delivered
+/// again. `keyed-where-hashed` checks that the records of a key are in one partition.
 ///
 /// Holds for an idempotent producer, and a group that starts at the beginning and commits after processing, as long as
-/// no action moves the group and no committed record is lost. Its workers must keep an order.
+/// no action moves the group's offsets and no committed record is lost. The group's workers must preserve order.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// The records that the group has not handled yet, by subject and sequence: producer, key, and their `send()`.
+    /// The records that the group has not handled yet, by subject and sequence, each with its producer, its key and the
+    /// event of its `send()`.
     sent: BTreeMap<(KeyId, u32), (NodeId, KeyId, EventId)>,
-    /// The last `send()` whose record the group has handled, with its offset.
+    /// For each partition, producer and key: the latest `send()` whose record the group has handled, with the record's
+    /// offset.
     last: BTreeMap<(PartitionId, NodeId, KeyId), (EventId, Offset)>,
 }
 
@@ -59,7 +61,7 @@ impl GroupInvariant for Rule {
                 }
                 _ => continue,
             };
-            // A dead letter that was sent back is a copy, and comes after later records.
+            // A redriven dead letter is a duplicate of its original, and comes after later records.
             let entry = moment
                 .history
                 .partition(partition)
@@ -70,8 +72,8 @@ impl GroupInvariant for Rule {
             };
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
             let is_late = sent < last.0;
-            // A consumer that has lost its partition still processes what it has in hand. The next owner may have found
-            // those records removed. And the group meets a record late if only its duplicate is left.
+            // A consumer that has lost its partition still processes the records that it has polled. The next owner may
+            // have found those records removed. And the group sees a record late if only its duplicate is left.
             let is_removed = || {
                 let copies = moment
                     .history

@@ -1,4 +1,4 @@
-//! What the two invariants of idempotent producers have in common.
+//! Code shared by the two invariants of idempotent producers, `no-duplicates` and `producer-order`.
 
 use crate::history::numbering::Follows;
 use crate::{Broken, Moment, Waiver};
@@ -6,14 +6,14 @@ use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::log::LogEntry;
 use std::collections::BTreeMap;
 
-/// What an invariant remembers of each producer in each partition.
+/// The state that an invariant keeps for each producer in each partition.
 #[derive(Debug, Default)]
 pub(super) struct Sequences<T>(BTreeMap<(PartitionId, NodeId), T>);
 
 impl<T: Default> Sequences<T> {
     /// Calls `check` for every newly committed batch of an idempotent producer, as long as its partition has lost no
-    /// committed record. `check` gets what is remembered of the producer. That starts over where Kafka may repeat
-    /// records ([`crate::history::numbering::Numbering`]).
+    /// committed record. `check` gets the producer's state, which is reset wherever Kafka may duplicate records
+    /// ([`crate::history::numbering::Numbering`]).
     pub(super) fn check(
         &mut self,
         moment: &Moment,

@@ -1,4 +1,4 @@
-//! Members of share groups.
+//! A share group delivers a record to one member at a time.
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::{Intervals, NodeId, Offset, PartitionId};
@@ -16,9 +16,10 @@ use std::collections::BTreeMap;
 #[derive(Debug)]
 pub(super) struct Rule {
     limit: u16,
-    /// The group of each member, from the first member on.
+    /// The index of each member's share group, in the order of the members' numbers.
     group_of: Vec<u8>,
-    /// The records that a broker has handed out since it leads, and that are not done, with the member that has them now.
+    /// The unfinished records that a broker has delivered since it became leader, each with the member that holds it
+    /// now, if any.
     held: BTreeMap<(NodeId, u8, PartitionId, Offset), Option<NodeId>>,
     done: BTreeMap<(u8, PartitionId), Intervals>,
 }
@@ -60,8 +61,8 @@ impl Rule {
                     }
                 }
                 ShareStep::Accepted | ShareStep::Rejected | ShareStep::Archived => {
-                    // The next leader need not know what a deposed leader marks as done. A lock from an earlier epoch of
-                    // this same broker is no better: the write of its state is fenced.
+                    // The next leader need not know what a stale leader marks as done. The same holds for a lock from
+                    // an earlier epoch of this broker, because the write of its state is fenced.
                     if self.held.remove(&key).is_some() && leads(moment, event.node, fact.partition) {
                         let done = self.done.entry((group, fact.partition)).or_default();
                         done.add(narrow(offset)..narrow(offset) + 1);

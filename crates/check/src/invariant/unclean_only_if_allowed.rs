@@ -1,11 +1,11 @@
-//! No unclean election without a permission.
+//! An unclean election happens only if a setting or an administrator allows it.
 
 use crate::{Broken, Moment};
 use partitura_engine::trace::{Election, Event, Fact};
 
 /// **The controller elects a replica that may lack committed records only if it is allowed to**: by
 /// `unclean.leader.election.enable`, or for one election by an administrator (KIP-460). Holds under all settings. An
-/// election that is unclean and does not say so breaks `leader-completeness`.
+/// unclean election that is not reported as unclean breaks `leader-completeness`.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     for event in moment.events() {
         let Fact::LeaderElected { partition, how, .. } = event.fact else {
@@ -15,7 +15,8 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         if how != Election::Unclean {
             continue;
         }
-        // A partition has a history only once a broker has a replica of it.
+        // The topic comes from the controller, because a partition has a history only once a broker has a replica of
+        // it.
         let controller = moment
             .world
             .controllers()
@@ -34,7 +35,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     Ok(())
 }
 
-/// Whether the controller did this in the step in which it got an administrator's request.
+/// Whether an administrator's request caused this controller event, within the same step.
 fn is_commanded(event: &Event, moment: &Moment) -> bool {
     let trace = moment.world.trace();
     let mut causes = std::iter::successors(Some(event), |event| trace.get(event.cause));

@@ -1,5 +1,5 @@
-//! The topic and the group that get most settings and faults of a storm. They are found by their names, because they
-//! can be anywhere in their lists.
+//! The main topic and group of a storm, which get most of its settings and faults. They are looked up by name, because
+//! they can be at any index in the setup.
 
 use partitura_engine::setup::{GroupSetup, Setup, TopicSetup};
 
@@ -9,7 +9,7 @@ pub(super) const GROUP: &str = "readers";
 
 const IS_THERE: &str = "invariant storm-has-its-topic-and-group";
 
-/// Finds them in a setup.
+/// Finds the storm's main topic and group in a setup.
 pub(super) trait StormTarget {
     fn stormy_topic(&self) -> &TopicSetup;
     fn stormy_topic_mut(&mut self) -> &mut TopicSetup;

@@ -11,16 +11,16 @@ use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
 
-/// Percentage of storms with unusual applications.
+/// The percentage of storms whose applications get random settings and faults.
 const SHARE_PERCENT: u32 = 50;
 
-/// In bytes. Smaller batches hold one or two records, and each batch takes a round trip.
+/// The `batch.size` in bytes below which a batch holds only one or two records. Each batch takes a round trip.
 const SMALL_BATCH: u32 = 2_000;
 
 /// The most consumers that a storm adds later.
 const LATER: u8 = 16;
 
-/// The unusual applications of a storm.
+/// The generator of random settings and faults for a storm's applications.
 pub(super) struct Applications {
     draw: Draw,
     /// Whether some records cannot be processed.
@@ -32,8 +32,8 @@ pub(super) struct Applications {
 }
 
 impl Applications {
-    /// Draws the applications of the storm with that seed, and puts them into `setup`. Returns `None`
-    /// when they stay ordinary.
+    /// Gives the applications in `setup` random settings, derived from `seed`. Returns `None` if this storm leaves them
+    /// unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm applications");
         if !draw.percent(SHARE_PERCENT) {
@@ -237,7 +237,7 @@ impl Applications {
         let (begins, ends) = match self.draw.below(3) {
             0 | 1 => (ProcessFault::Crash, ProcessFault::Start),
             _ => {
-                // A slow consumer has records in hand when it is paused.
+                // A slow consumer still holds polled records when it is paused.
                 let slow = |processing_us| Command::Slow {
                     consumer: node.number(),
                     processing_us,
@@ -265,7 +265,7 @@ pub(super) fn consumers(setup: &Setup) -> u8 {
     setup.groups.iter().map(|group| group.consumers + beside(group)).sum()
 }
 
-/// Ends all faults of applications: from then on every record can be processed.
+/// Returns the commands that end all faults of applications, so that every record can be processed.
 pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command> {
     let mut relief = Vec::new();
     let mut kills = false;
@@ -289,7 +289,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
         }
     }
     if kills {
-        // Consumers that a record has killed, or that a refusal has ended, are started again.
+        // Restart the consumers that a poison record has crashed, or that have stopped after a denied request.
         let sharers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + LATER).map(NodeId::Consumer);
         let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
@@ -302,7 +302,8 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
     relief
 }
 
-/// Sends the dead letters back, once all records can be processed.
+/// Returns the commands that redrive the dead letters of all groups. They are meant for when all records can be
+/// processed again.
 pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
     let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].application.has_dead_letters());
     groups.map(|group| setup.addressed(Command::Redrive(None), group))

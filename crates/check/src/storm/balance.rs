@@ -4,8 +4,8 @@ use crate::{Checker, Waiver};
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 
-/// Finds records of a group that no metric of the report counts, and records that were lost after a failure although
-/// Kafka promises to keep them.
+/// Describes the problem if a group has records that no metric of the report counts, or records that were lost after a
+/// processing failure although Kafka guarantees to keep them. `None` if all is well.
 pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     let (balance, group) = (focus.balance()?, focus.group().name());
     if checker.applies("each-record-is-counted", None) && balance.uncounted > 0 {
@@ -19,10 +19,12 @@ pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     is_wrong.then(|| format!("{group} has lost {lost} records after their processing had failed"))
 }
 
-/// Finds records that a share group of the topic has passed without processing them or giving them up.
+/// Describes the problem if a share group of the topic has passed records without processing them or giving them up.
+/// `None` if all is well.
 pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<String> {
     let topic = focus.topic();
-    // A share partition stores only offsets. If a log loses records, it takes their successors for finished.
+    // A share partition stores only offsets. If a log loses records, the new records at those offsets count as
+    // finished.
     let loss = checker.history().topic_loss(&topic.name);
     topic.share_groups.iter().enumerate().find_map(|(index, group)| {
         let balance = focus.share_balance(index);
@@ -31,11 +33,11 @@ pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<
     })
 }
 
-/// Why a record may be lost in a retry topic, in the DLQ, or after its redrive.
+/// Returns the waiver, if any, under which a record may be lost in a retry topic, in the DLQ, or after its redrive.
 fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
     let has_all_acks = focus.setup().retry_producer(focus.group).acks == Acks::All;
-    // An abort takes back both the record in the next retry topic and the commit. Without any committed offset the
+    // An abort undoes both the record in the next retry topic and the offset commit. Without any committed offset the
     // consumer then resets to the end, past a record that it has attempted already.
     let may_reset_after_abort = group.application.retries_start_at_latest && group.application.has_transactions();
     if group.application.commits_before_ack || !has_all_acks || may_reset_after_abort {

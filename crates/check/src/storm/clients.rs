@@ -1,5 +1,6 @@
-//! Reading from followers, quotas for one client id, two producers with one transactional id, and leaders that resign
-//! late in a storm. Drawn from a random stream of its own, so that the rest of the storm does not change.
+//! Client features in a storm: fetching from followers, quotas for one client id, two producers with one transactional
+//! id, and leaders that resign late. Drawn from a random stream of its own, so that the rest of the storm does not
+//! change.
 
 use super::Storm;
 use super::draw::Draw;
@@ -13,7 +14,8 @@ use partitura_engine::trace::Fact;
 /// The `client.id` that gets a quota.
 const CLIENT_ID: &str = "shared";
 
-/// Adds each of these to some storms, with their faults before `calm_us`.
+/// Randomly adds follower fetching, a client id quota, a shared transactional id and late leader resignation to the
+/// storm. Their actions come before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm clients");
     let mut actions = Vec::new();
@@ -39,15 +41,15 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// Leaders resign late, which loses records with `acks=1`. Clients have the quirks of other libraries than Java's,
-/// but keep the short timeouts of a storm.
+/// Makes leaders resign late, which loses records with `acks=1`. Also gives clients the quirks of non-Java libraries,
+/// but keeps the short timeouts of a storm.
 fn busy_brokers_and_other_libraries(setup: &mut Setup, draw: &mut Draw) {
     set_for_run(setup, "broker.resign.delay.ms", &draw.between(20, 300));
     set_for_run(setup, "metadata.after.timeout", &draw.percent(50));
     set_for_run(setup, "truncation.detection", &draw.one_of(&["true", "while-running"]));
 }
 
-/// The consumers read from followers. Those of one group name another rack later.
+/// Makes the consumers fetch from followers. Returns an action that changes the `client.rack` of one group later.
 fn followers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     if setup.racks.is_empty() {
         let rack = |broker: u8| char::from(b'a' + broker % 3).to_string();
@@ -61,7 +63,8 @@ fn followers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     vec![format!("client.rack:{}", draw.one_of(&["own", "a", ""]))]
 }
 
-/// Some topics and groups share one id, which gets a quota. The quotas are as low as the default ones of a storm.
+/// Gives some topics and groups the same `client.id`, and returns the actions that set its quotas. These are as low as
+/// the default quotas of a storm.
 fn quota(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let topics = setup.topics.iter().map(|topic| (topic.name.clone(), "client.id"));
     let groups = setup
@@ -83,7 +86,8 @@ fn quota(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     kinds.map(action).into()
 }
 
-/// The last producer with transactions takes the id of the first one, and later gets one of its own again.
+/// Returns actions that give the last transactional producer the `transactional.id` of the first, and later one of its
+/// own again. Empty if there are not two such producers.
 fn one_transactional_id(setup: &Setup) -> Vec<String> {
     let mut topics = (0..setup.topics.len()).filter(|topic| !setup.topics[*topic].producer.transactional_id.is_empty());
     let Some(first) = topics.next() else { return Vec::new() };
@@ -98,9 +102,9 @@ fn one_transactional_id(setup: &Setup) -> Vec<String> {
     ]
 }
 
-/// The end of the longest throttle time since the event `seen`, among those that began while a quota could be in force.
-/// Lifting a quota does not shorten them. They can be minutes: if an id loses its own quota before the lower default is
-/// lifted, all that it has just used counts against the default.
+/// Returns the latest end of any throttling that began after the event `seen`, while a quota could be in force, or 0.
+/// Lifting a quota does not shorten a throttle time, which can be minutes: if a client id loses its own quota before
+/// the lower default is lifted, its recent traffic counts against the default.
 pub(super) fn throttled_until(world: &World, seen: EventId, storm: &Storm) -> Micros {
     let lifted_us = storm.calm_us + Storm::STARTED_AGAIN_US[2];
     let events = world.trace().since(seen).filter(|event| event.at <= lifted_us);
@@ -111,7 +115,7 @@ pub(super) fn throttled_until(world: &World, seen: EventId, storm: &Storm) -> Mi
     ends.max().unwrap_or(0)
 }
 
-/// Removes the quotas of the id.
+/// Returns the command that removes the quotas of the shared client id, or `None` if no fault sets one.
 pub(super) fn quotas_lifted(faults: &[(Micros, Command)]) -> Option<Command> {
     let resource = format!("clients/{CLIENT_ID}");
     let sets_one = |(_, command): &(Micros, Command)| match command {

@@ -18,9 +18,9 @@ use partitura_engine::trace::Fact;
 use partitura_engine::wire::{Acks, Api, OffsetSpec, PartitionState};
 use std::collections::BTreeMap;
 
-/// The first thing that has not recovered after a storm, when all processes and links work and no producer sends.
-/// Every replica must be in sync, every acknowledged record readable as far as Kafka promises it, and every group
-/// stable and caught up.
+/// Describes the first thing that has not recovered after a storm, or returns `None` if everything has. Expects that
+/// all processes and links work and no producer sends. Every replica must be in sync, every acknowledged record
+/// readable as far as Kafka guarantees it, and every group stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     checker.begin_recovery();
     checker.applies("all-is-well-again", None);
@@ -78,7 +78,7 @@ fn is_deleted(topic: Focus, checker: &Checker) -> bool {
     checker.history().script().topic(name).is_deleted && topic.authoritative_image().topic(name).is_none()
 }
 
-/// A replica of a deleted topic that a broker still has.
+/// Describes the problem if a broker still has a replica of the deleted topic.
 fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
     let name = &topic.topic().name;
     checker.applies("deleted-topics-go", None);
@@ -95,12 +95,13 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
     ))
 }
 
-/// Why a group may never catch up with a topic.
+/// Returns the waiver, if any, under which a group may never catch up with a topic.
 pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
-    // A schema is lost with the records of the registry's topic.
+    // If the registry's topic loses records, their schemas are lost, too.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
-    // The application's store of keys still has a record that is lost, or whose consumer ended before it learned that
-    // the copy was refused. Other records of its key must follow it, and may not fit.
+    // The application still holds a key as being in retry, although that record is lost, or its consumer ended before
+    // it learned that the retry record was rejected. Later records of the key must follow it to the retry topic, and
+    // may not fit there.
     let application = &focus.group().application;
     let follows_in_vain = application.keep_order
         && application.copies != RetryRecordConfig::default()
@@ -118,8 +119,8 @@ pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
         .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
 }
 
-/// Why a leader's log may have no batch from `from` to its end. No fetch passes those offsets before a new record
-/// comes. A truncation leaves them if it ends where the cleaner has removed records
+/// Returns the waiver, if any, under which a leader's log has no batch from `from` to its end. No fetch passes those
+/// offsets until a new record arrives. A truncation leaves such a gap if it ends where the cleaner has removed records
 /// (`findings/truncated-log-ends-without-a-batch.sh`).
 fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) -> Option<Waiver> {
     let log = &leader.log;
@@ -128,7 +129,8 @@ fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) ->
     history.loss().filter(|_| leader.is_leader() && has_gap && is_compacted)
 }
 
-/// Why a group may never reach the end of its input or its changelog.
+/// Returns the waiver, if any, under which a group may never reach the end of its input or changelog, because that log
+/// ends in a gap.
 fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let changelog = focus.setup().changelog_of(focus.group);
     let changelog = changelog.as_deref();
@@ -141,7 +143,8 @@ fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
     })
 }
 
-/// Why a follower may never reach the end of its leader's log, and so stay outside the ISR.
+/// Returns the waiver, if any, under which a follower may stay outside the ISR, because its leader's log ends in a gap
+/// that it cannot pass.
 fn follower_in_a_gap(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
     let history = checker.history().partition(id)?;
     let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
@@ -149,8 +152,8 @@ fn follower_in_a_gap(id: PartitionId, world: &World, checker: &Checker) -> Optio
     replicas().find_map(|follower| gap_at_the_end(leader, follower.log.end(), history))
 }
 
-/// Why a group may wait for a transaction that no coordinator ends, because its state or its marker was lost. The
-/// transaction is in the group's input, among its offsets, in its retries, or in a topic that it restores from.
+/// Returns the waiver, if any, under which a group may be blocked by a hanging transaction, whose state or marker was
+/// lost. The transaction can be in the group's input, its offsets, its retry topics, or a topic that it restores from.
 fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let (group, history) = (focus.group(), checker.history());
     let (application, offsets) = (&group.application, Vec::from_iter(logs_of(focus)));
@@ -177,7 +180,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     })
 }
 
-/// A transaction that has not ended.
+/// Describes a transaction that is still open, or returns `None` if all have ended.
 fn unended(world: &World, checker: &Checker) -> Option<String> {
     let is_open = |state: &TransactionMetadata| state.state == TransactionState::Ongoing || state.decision().is_some();
     if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
@@ -196,8 +199,8 @@ fn unended(world: &World, checker: &Checker) -> Option<String> {
     ))
 }
 
-/// A number that changes as long as any work is done: records processed, copied to replicas, and given up by
-/// producers. Kafka's own topics count only while a replica catches up, because automatic commits never end.
+/// Returns a progress counter that changes as long as records are processed, replicated, or given up by producers.
+/// Kafka's internal topics count only while a replica catches up, because auto-commits never end.
 pub(super) fn work_done(world: &World) -> u64 {
     let image = world.authoritative_image();
     let is_internal = |id: &PartitionId| {
@@ -223,9 +226,9 @@ pub(super) fn work_done(world: &World) -> u64 {
     ends.chain(processed).chain(failed).sum()
 }
 
-/// Why a follower may never copy again. One with other records is cut at its leader's log start offset, which
-/// `delete-records` can put inside a batch. Kafka refuses that batch, and waits for a new leader epoch
-/// (`Partition.appendRecordsToFollowerOrFutureReplica`).
+/// Returns the waiver, if any, under which a follower may never replicate again. A divergent follower is truncated to
+/// its leader's log start offset, which `delete-records` can put inside a batch. Kafka rejects that batch, and waits
+/// for a new leader epoch (`Partition.appendRecordsToFollowerOrFutureReplica`).
 fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
     let history = checker.history().partition(id)?;
     let is_inside = |end: Offset| {
@@ -285,7 +288,9 @@ fn unsent(view: &ClusterView) -> Option<String> {
     ))
 }
 
-/// The first thing that a group lacks: a stable state with all its consumers, one owner for each partition, and no lag.
+/// Describes the first thing that a group lacks: a stable state with all its consumers, one owner for each partition,
+/// or zero lag. `None` if it has them all. With `reads_count`, a partition that was processed to its end counts as
+/// caught up.
 fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String> {
     let group = view.groups.iter().find(|group| group.id == world.group().name())?;
     // A consumer whose `poll()` threw has left its group for good.
@@ -333,9 +338,10 @@ fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String>
     ))
 }
 
-/// Whether the consumer's position counts instead of the committed offset. Without new records a consumer does not
-/// commit again. So the committed offset may stay behind when commits were lost, refused, timed out or overtaken by
-/// an older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
+/// Whether a group counts as caught up by its consumers' positions instead of its committed offsets. Without new
+/// records a consumer does not commit again. So the committed offset may stay behind when commits were lost, rejected,
+/// timed out or overwritten by an older one, when a consumer was reset to the end of an empty partition, and when the
+/// last offsets have no records.
 fn reads_count(world: Focus, checker: &Checker) -> bool {
     let is_output = world.setup().writers_of(world.topic).next().is_some();
     let has_gaps =
@@ -343,7 +349,7 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
     let script = checker.history().script().topic(&world.topic().name);
     has_gaps
         || !script.deletions.is_empty()
-        // Retention deletes records from 1970 at its next check, with any settings.
+        // A timestamp in seconds looks like 1970, so retention deletes the record at its next check, with any settings.
         || world.topic().workload.clocks.contains(&ProducerClock::Seconds)
         || logs_of(world).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
         || has_lost_retries(world, checker)
@@ -354,7 +360,7 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         || lacked_permission_to_commit(world)
 }
 
-/// Whether a commit of one of the group's consumers was refused for a missing right.
+/// Whether an offset commit by one of the group's consumers was denied for a missing permission.
 fn lacked_permission_to_commit(focus: Focus) -> bool {
     let (world, ids) = (focus.world(), group_ids(focus));
     world.trace().since(0).any(|event| match event.fact {
@@ -375,7 +381,8 @@ fn group_ids(focus: Focus) -> Vec<String> {
     beside.chain([group.name().to_owned()]).collect()
 }
 
-/// The partitions of `__consumer_offsets` that have these groups.
+/// Returns the partitions of `__consumer_offsets` for the group and for the groups that read its retry and dead-letter
+/// topics.
 fn logs_of(focus: Focus<'_>) -> impl Iterator<Item = PartitionId> {
     let ids = group_ids(focus).into_iter();
     ids.filter_map(move |id| partition_of(&id, OFFSETS_TOPIC, focus.authoritative_image()))
@@ -406,8 +413,9 @@ fn was_overtaken(focus: Focus) -> bool {
     })
 }
 
-/// Whether an unclean election has truncated the group's log into its compacted part. The log then has neither the
-/// old nor the new record of some keys. A group that is loaded from it may never assign its partitions again.
+/// Whether an unclean election has truncated the group's partition of `__consumer_offsets` into its compacted part. The
+/// log then has neither the old nor the new record of some keys. A group that is loaded from it may never assign its
+/// partitions again.
 fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
     let lost: Vec<PartitionId> = logs_of(focus)
         .filter(|log| checker.history().loss(*log).is_some())
@@ -427,7 +435,8 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
         })
 }
 
-/// Whether applications may start behind records that they have not committed.
+/// Whether the group's consumers may skip records without committing them, through a `seek()` or an offset reset policy
+/// other than `earliest`.
 fn skips(world: Focus) -> bool {
     let setup = world.setup();
     let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
@@ -442,7 +451,7 @@ fn unmerged(world: Focus) -> Option<String> {
     (held > 0 && world.ledger().lost_of_producers() == 0).then(|| format!("the merge step still holds {held} records"))
 }
 
-/// A partition whose producers count more records as acknowledged than its leader has.
+/// Describes the problem if a partition has lost acknowledged records and no waiver allows that.
 fn unkept(focus: Focus, checker: &Checker) -> Option<String> {
     let (history, topic) = (checker.history(), focus.topic_id()?);
     let mut producers = focus.setup().producers_of(focus.topic).map(NodeId::Producer);

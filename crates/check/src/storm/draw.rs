@@ -1,4 +1,4 @@
-//! Draws a storm from its seed.
+//! Generates a random storm from its seed.
 
 use super::aim::StormTarget;
 use super::applications::Applications;
@@ -16,16 +16,16 @@ use partitura_engine::wire::Acks;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 
-/// The kind of fault that a storm prefers, so that rare faults meet often enough.
+/// The kind of fault that a storm prefers, so that rare faults coincide often enough.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Theme {
-    /// All kinds.
+    /// All kinds of faults are mixed.
     Mixed,
     /// Frequent leader changes: leaders are killed, paused, cut off and moved.
     Leaders,
     /// Lost disks, and processes that restart at once.
     Disks,
-    /// Followers that fall behind, because of slow disks, cuts and delays between brokers.
+    /// Followers that fall behind, because of slow disks, and network partitions and delays between brokers.
     Followers,
     /// Controllers that are killed, paused or cut off from each other.
     Controllers,
@@ -65,17 +65,17 @@ impl Theme {
 pub(super) struct Draw(Random);
 
 impl Draw {
-    /// A random stream of its own.
+    /// Creates an independent random stream from the seed and a name.
     pub(super) fn named(seed: u64, name: &str) -> Self {
         Self(Random::named(seed, name))
     }
 
-    /// A number below `bound`; 0 if `bound` is 0.
+    /// Returns a random number below `bound`, or 0 if `bound` is 0.
     pub(super) fn below(&mut self, bound: u32) -> u32 {
         self.0.random_range(0..bound.max(1))
     }
 
-    /// A number from `least` to `most`, both included.
+    /// Returns a random number from `least` to `most`, both included.
     pub(super) fn between(&mut self, least: u64, most: u64) -> u64 {
         self.0.random_range(least..=most)
     }
@@ -93,7 +93,7 @@ impl Draw {
         choices.choose(&mut self.0).expect("there is a choice").clone()
     }
 
-    /// A time in µs, from `least` to `most` milliseconds.
+    /// Returns a random time in µs. The bounds `least` and `most` are in milliseconds, and both are included.
     pub(super) fn millis(&mut self, least: u64, most: u64) -> Micros {
         self.between(least, most) * 1000
     }
@@ -158,7 +158,8 @@ pub(super) fn storm(seed: u64) -> Storm {
     }
 }
 
-/// The setup with only the settings that a scenario file can hold, so that every storm opens in the app.
+/// Returns the setup with only the settings that a scenario file can hold, so that every storm can be opened in the
+/// app.
 fn expressible(setup: &Setup) -> Setup {
     let mut written = Setup::new(setup.seed, aim::TOPIC);
     for setting in Setting::all() {
@@ -291,8 +292,8 @@ fn consumers(setup: &mut Setup, draw: &mut Draw) {
     setup.stormy_group_mut().application.processing_us = draw.one_of(&[0, 100, 1_000]);
 }
 
-/// The group protocol and the assignors. Drawn from a random stream of its own, so that the rest of the
-/// storm does not change.
+/// Picks random assignment strategies and static membership for the main group. Uses a random stream of its own, so
+/// that the rest of the storm does not change.
 fn membership(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm membership");
     setup.stormy_group_mut().consumer.strategies = match draw.below(5) {

@@ -26,7 +26,7 @@ enum Kind {
     Configure,
     Consumers,
     Rate,
-    /// Two brokers restart, the second when the first comes back.
+    /// A rolling restart or pause: each broker goes down about when the one before comes back.
     LocalCall,
 }
 
@@ -110,7 +110,7 @@ impl Faults<'_> {
         NodeId::Controller(self.draw.small(1, self.setup.controllers))
     }
 
-    /// The length of a fault, in µs. Short faults end before a broker is fenced, long ones do not.
+    /// Returns a random duration for a fault. Short faults end before a broker is fenced, long ones do not.
     fn while_us(&mut self) -> Micros {
         match self.draw.below(4) {
             0 => self.draw.millis(20, 300),
@@ -185,7 +185,7 @@ impl Faults<'_> {
         self.process(up_at, node, up);
     }
 
-    /// Another broker, all brokers, the controllers, or all nodes.
+    /// Picks the other side of a network fault at random: one broker, all brokers, the controllers, or all nodes.
     fn other_end(&mut self) -> NodeSet {
         match self.draw.below(6) {
             0 => NodeSet::ALL,

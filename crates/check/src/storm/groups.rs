@@ -11,14 +11,14 @@ use partitura_engine::trace::ProcessFault;
 /// Percentage of storms with more groups.
 const SHARE_PERCENT: u32 = 40;
 
-/// The groups of a storm.
+/// The generator of additional groups and consumer faults for a storm.
 pub(super) struct Groups {
     draw: Draw,
 }
 
 impl Groups {
-    /// Draws further groups and more consumers for the storm with that seed. Returns `None` when
-    /// the groups stay ordinary.
+    /// Adds random groups and consumers to `setup`, derived from `seed`. Returns `None` if this storm leaves the groups
+    /// unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm groups");
         if !draw.percent(SHARE_PERCENT) {
@@ -60,9 +60,9 @@ impl Groups {
     }
 }
 
-/// Gives many consumers brokers that can copy the groups' log. Each commit and each rebalance is a write to that log.
-/// A write that times out is still copied, and its consumer tries again. So once the slowest brokers of a storm are
-/// behind, many consumers keep them there.
+/// Raises the brokers' capacity if there are many consumers, so that they can replicate `__consumer_offsets`. Each
+/// commit and each rebalance writes to that log. A write that times out is still replicated, and its consumer retries.
+/// So once the slowest brokers of a storm lag, many consumers keep them lagging.
 pub(super) fn fit_brokers(setup: &mut Setup) {
     const MANY: u32 = 12;
     let consumers: u32 = setup.groups.iter().map(|group| u32::from(group.consumers)).sum();
@@ -71,7 +71,7 @@ pub(super) fn fit_brokers(setup: &mut Setup) {
     }
 }
 
-/// Ends all faults of consumers.
+/// Returns the commands that end all faults of consumers.
 pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
     let mut relief = Vec::new();
     for (_, command) in faults {

@@ -10,7 +10,7 @@ use partitura_engine::setup::{Setup, TopicSetup};
 use partitura_engine::sim::Command;
 use partitura_engine::wire::QuotaType;
 
-/// Percentage of storms with such settings.
+/// The percentage of storms with random keys, partitioners, capacities and quotas.
 const PERCENT: u32 = 40;
 
 const CLASSES: [&str; 9] = [
@@ -25,10 +25,11 @@ const CLASSES: [&str; 9] = [
     "prefix:5",
 ];
 
-/// Percentage of those whose producers use the partitioners of other clients.
+/// Among the storms with random key settings, the percentage whose producers use the partitioners of other client
+/// libraries.
 const OTHER_CLIENTS_PERCENT: u32 = 30;
 
-/// The keys and quotas of a storm. Drawn before the rest of the storm.
+/// The generator of random keys, partitioners, capacities and quotas for a storm.
 pub(super) struct Keys {
     draw: Draw,
     /// Whether client quotas change during the run.
@@ -38,8 +39,8 @@ pub(super) struct Keys {
 }
 
 impl Keys {
-    /// Draws the settings for the storm with that seed, and puts them into `setup`. Returns `None`
-    /// when they stay ordinary.
+    /// Gives `setup` random keys, partitioners, capacities and quotas, derived from `seed`. Returns `None` if this
+    /// storm leaves them unchanged.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm-keys");
         if !draw.percent(PERCENT) {
@@ -63,9 +64,10 @@ impl Keys {
         producer.partitioner_availability_timeout_us = draw.one_of(&[0, 0, 200_000, 2_000_000]);
     }
 
-    /// A low capacity, which is too little for the load at times. It stays in force during the calm, so that it must be
-    /// enough to finish the backlog within [`super::Storm::PATIENCE_US`]. Quotas are lifted when the calm begins, but a
-    /// running throttle time stays. So the lowest quota is one that the highest rate uses up in a minute.
+    /// Picks a low broker capacity and low quotas, which the load exceeds at times. The capacity stays in force after
+    /// the faults end, so it must be enough to clear the backlog within [`super::Storm::PATIENCE_US`]. Quotas are
+    /// lifted when the faults end, but a running throttle time stays. So the lowest quota is one that the highest rate
+    /// uses up in a minute.
     fn capacity(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         if draw.percent(30) {
@@ -74,7 +76,7 @@ impl Keys {
         }
         if setup.broker.bytes_per_s > 0 {
             // A full batch must reach the disks of the leader and its followers before its request times out. Otherwise
-            // the producer sends it again and again, and each copy takes capacity.
+            // the producer retries it again and again, and each retry takes capacity.
             let producer = &setup.stormy_topic().producer;
             let least = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
             setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(least);
@@ -146,7 +148,7 @@ impl Keys {
         }
     }
 
-    /// Adds changes of these settings before `calm_us` to the faults.
+    /// Adds random changes of keys, quotas and send limits, and some manual sends, to the faults before `calm_us`.
     pub(super) fn add_changes(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
         let mut at = setup.stormy_topic().producers_start_us + self.draw.millis(500, 4_000);
         while at < calm_us {

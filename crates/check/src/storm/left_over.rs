@@ -8,7 +8,8 @@ use partitura_engine::observe::GroupView;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, GroupStateName, ProcessFault};
 
-/// The groups whose static members returned between the two halves of a cooperative rebalance.
+/// Returns the ids of the groups whose static members returned between the two halves of a cooperative rebalance, so
+/// that a partition has no owner.
 ///
 /// In a cooperative group a partition moves in two rebalances. In the first one the owner gives the partition up and
 /// joins again (`ConsumerCoordinator.onJoinComplete`); in the second one another member gets it. Until the second
@@ -26,13 +27,14 @@ fn left_over(world: &World) -> Vec<String> {
         .collect()
 }
 
-/// The commands that trigger a rebalance of those groups, with their times. An ordinary group gets one more consumer.
-/// In a group that reads a retry topic, one consumer is away for longer than its session timeout.
+/// Returns timed commands that trigger a rebalance of each group that Kafka has left with an unowned partition. An
+/// ordinary group gets one more consumer. In a group that reads a retry topic, one consumer is away for longer than its
+/// session timeout.
 ///
 /// If the storm has added partitions, each group gets one more consumer. Its leader may have computed the assignment
 /// from older metadata than it has now, because a response was lost, or because it has come back as a static member
-/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. For a static
-/// leader, the same goes for a topic that it may describe again.
+/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. A static leader can
+/// likewise miss a topic that it has regained the permission to describe.
 pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::from_iter(
         super::permissions::restarts(world)
@@ -61,8 +63,8 @@ pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Co
     commands
 }
 
-/// One more than the group has ever had, because a fault can bring a removed consumer back. Many more would only be
-/// load, and all groups together have a limit.
+/// Returns a command that scales the group to one more consumer than it has ever had, because a fault can bring a
+/// removed consumer back. Many more would only add load, and the total number of consumers is limited.
 fn one_more(group: &str, world: &World) -> Command {
     let own = world
         .consumer_apps_of(group)
@@ -100,8 +102,8 @@ fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
     topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !given(id)))
 }
 
-/// Whether a static member has returned since the group last became stable. Other states do not count, because a former
-/// coordinator may still change the state of its own copy of the group.
+/// Whether a static member has returned since the group last became stable. Other group states do not count, because a
+/// former coordinator may still change its own stale state of the group.
 fn has_come_back(id: &str, world: &World) -> bool {
     let key = world.dictionary().find_key(id);
     let mut came_back = false;

@@ -11,11 +11,11 @@ use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ProcessFault};
 
-/// Percentage of storms with all three.
+/// The percentage of storms with transactions, retention and compaction.
 const PERCENT: u32 = 50;
-/// Written in transactions.
+/// The topic that producers write to in transactions.
 pub(super) const INPUT: &str = "transfers";
-/// Written by an application that reads [`INPUT`].
+/// The topic for the results of the application that reads [`INPUT`].
 const OUTPUT: &str = "balances";
 const PROCESSOR: &str = "bookkeeping";
 
@@ -79,7 +79,7 @@ pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "acks", &"all");
     set(setup, topic, "enable.idempotence", &true);
     set(setup, topic, "key", &"subject");
-    // The brokers' capacity was drawn for the stormy topic, so the others add little load.
+    // The brokers' capacity was chosen for the storm's main topic, so the other topics add little load.
     set(setup, topic, "rate", &draw.one_of(&[2, 5, 10]));
     set(setup, topic, "value.bytes", &10);
     set(setup, topic, "send.limit", &"");
@@ -113,7 +113,7 @@ pub(super) fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "transaction.abort.percent", &draw.one_of(&[0, 20, 50]));
 }
 
-/// The application, and a reader of its results.
+/// Adds two groups: the application that processes `INPUT`, and a reader of its results.
 fn add_groups(setup: &mut Setup, draw: &mut Draw) {
     for (group, topic) in [(PROCESSOR, INPUT), ("statements", OUTPUT)] {
         setup.groups.add(group, draw.small(1, 2));
@@ -150,7 +150,7 @@ fn add_groups(setup: &mut Setup, draw: &mut Draw) {
     }
 }
 
-/// An action and, after a space, the one that ends it.
+/// Returns a random fault as two actions, separated by a space: the first starts the fault, and the second ends it.
 fn draw_fault((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -> String {
     let broker = draw.small(1, setup.brokers);
     match draw.below(7) {
@@ -165,8 +165,8 @@ fn draw_fault((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -
     }
 }
 
-/// Starts the applications that `crash-after` has killed since an event. The call that kills one may come after the
-/// storm's last start.
+/// Returns the commands that restart the applications that `crash-after` has killed since the event `seen`. The call
+/// that kills one may come after the storm's last scheduled restart.
 pub(super) fn restarts(world: &World, seen: EventId) -> Vec<Command> {
     let events = world.trace().since(seen);
     let killed = events.filter(|event| matches!(event.fact, Fact::KilledAfter { .. }));

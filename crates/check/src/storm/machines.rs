@@ -14,7 +14,7 @@ const POWER_PERCENT: u32 = 20;
 /// Percentage of storms with a new broker.
 const NEW_BROKER_PERCENT: u32 = 15;
 
-/// Adds both to some storms, before `calm_us`.
+/// Randomly adds power cuts and a new broker to the storm, with their actions before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut actions = Vec::new();
     let mut draw = Draw::named(setup.seed, "storm power");
@@ -40,7 +40,7 @@ pub(super) fn brokers(setup: &Setup, faults: &[(Micros, Command)]) -> impl Itera
     (1..=setup.brokers + added.count() as u8).map(BrokerId)
 }
 
-/// Lets records reach the disks within a storm, in one of the ways that there are.
+/// Picks random flush settings, so that records reach the disks within the duration of a storm.
 fn flushes(setup: &mut Setup, draw: &mut Draw) {
     set_for_run(setup, "vm.dirty_expire_centisecs", &draw.one_of(&[10, 100, 500, 3_000]));
     set_for_run(setup, "vm.dirty_writeback_centisecs", &draw.between(10, 200));
@@ -56,7 +56,7 @@ fn flushes(setup: &mut Setup, draw: &mut Draw) {
     }
 }
 
-/// Power cuts of a machine, of a rack, or of all brokers, and their ends.
+/// Returns timed actions for random power cuts of a machine, a rack or all brokers, and for the restarts after them.
 fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, String)> {
     let mut actions = Vec::new();
     for _ in 0..draw.small(1, 3) {
@@ -80,7 +80,8 @@ fn power_cuts(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, S
     actions
 }
 
-/// A broker joins. Then it gets its share of a topic, or it replaces another broker. It may crash meanwhile.
+/// Returns timed actions that add a broker, which then gets its share of a topic or replaces another broker. The new
+/// broker may crash meanwhile.
 fn new_broker(setup: &Setup, calm_us: Micros, draw: &mut Draw) -> Vec<(Micros, String)> {
     let (new, added_us) = (setup.brokers + 1, draw.between(2_000_000, calm_us / 2));
     let leaving = draw.percent(60).then(|| draw.small(1, setup.brokers));

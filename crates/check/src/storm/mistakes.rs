@@ -1,5 +1,5 @@
-//! Batch processing, a salt by time, and common mistakes with retries. Drawn from a random stream of its own, so that
-//! the rest of the storm does not change.
+//! Batch processing, keys salted by time, and common mistakes with retries in a storm. Drawn from a random stream of
+//! its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
 use super::topics::set;
@@ -7,7 +7,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::setup::{Setup, validate};
 
-/// Changes some of the groups and topics.
+/// Randomly gives groups batch processing and common retry mistakes, and gives topics with salted keys a salt by time.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm mistakes");
     for index in 0..setup.groups.len() {
@@ -39,7 +39,7 @@ pub(super) fn add(setup: &mut Setup) {
     }
 }
 
-/// Gives a group or a topic its own value of a setting, unless the simulator cannot play the result.
+/// Overrides a setting for the group or topic named `of`, unless that makes the setup invalid.
 fn set_if_playable(setup: &mut Setup, of: &str, setting: &str, value: &str) {
     let mut changed = setup.clone();
     set(&mut changed, of, setting, &value);

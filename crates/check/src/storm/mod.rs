@@ -1,5 +1,6 @@
-//! Storms, the deterministic simulation testing of the engine. Each has a random cluster, settings and faults, under
-//! safety invariants. A calm follows, in which the cluster must recover: that is the liveness check.
+//! Storms, the deterministic simulation testing of the engine. Each runs a random cluster with random settings and
+//! faults, and checks the safety invariants. A calm period without faults follows, in which the cluster must recover:
+//! that is the liveness check.
 
 mod aim;
 mod applications;
@@ -54,24 +55,24 @@ pub struct Storm {
     pub faults: Vec<(Micros, Command)>,
     /// The time in µs when the faults end: all links are healed, all processes started, and producers stop sending.
     pub calm_us: Micros,
-    /// The time in µs when the cluster must have recovered.
+    /// The deadline by which the cluster must have recovered.
     pub until_us: Micros,
 }
 
 impl Storm {
-    /// The time in µs in which a cluster must recover.
+    /// The time that a cluster gets to recover after the faults end.
     pub const PATIENCE_US: Micros = 60_000_000;
 
-    /// When all processes are started once more, in µs after the calm has begun.
+    /// The delays after the end of the faults at which all processes are started once more.
     const STARTED_AGAIN_US: [Micros; 3] = [3_000_000, 8_000_000, 15_000_000];
 
     const HELPED_AFTER_US: Micros = 20_000_000;
 
-    /// When dead letters are sent back, in µs after the calm has begun.
+    /// The delays after the end of the faults at which dead letters are redriven.
     const REDRIVEN_AFTER_US: [Micros; 3] = [12_000_000, 25_000_000, Self::LAST_REDRIVEN_AFTER_US];
     const LAST_REDRIVEN_AFTER_US: Micros = 40_000_000;
 
-    /// The storm with that seed.
+    /// Generates the storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
         draw::storm(seed)
     }
@@ -90,7 +91,7 @@ impl Storm {
         setup
             .commands
             .extend(self.relief().into_iter().map(|command| (self.calm_us, command)));
-        // A process that was still stopping when the calm began has stopped by then.
+        // A process that was still shutting down when the faults ended has stopped by these later times.
         for later in Self::STARTED_AGAIN_US {
             // A request fails while there is no active controller, so quotas are lifted again, too.
             let starts = self.processes(&[ProcessFault::Start]);
@@ -126,7 +127,7 @@ impl Storm {
         setup
     }
 
-    /// Ends all faults.
+    /// Returns the commands that end all faults and stop the producers.
     fn relief(&self) -> Vec<Command> {
         let stop = |topic| self.calm_setup.addressed(Command::Rate(0), topic);
         let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();
@@ -144,7 +145,7 @@ impl Storm {
         relief
     }
 
-    /// Removes client quotas and send limits, and gives permissions back.
+    /// Returns the commands that remove client quotas and send limits, and restore permissions.
     fn lifted(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
@@ -170,7 +171,8 @@ impl Storm {
         lifted
     }
 
-    /// These faults for all controllers and brokers. So a removed broker comes back, too.
+    /// Returns commands that apply each of `faults` to every controller and broker. That includes removed brokers, so
+    /// they come back, too.
     fn processes(&self, faults: &[ProcessFault]) -> Vec<Command> {
         let setup = &self.calm_setup;
         let own = if setup.combined { 0 } else { setup.controllers };

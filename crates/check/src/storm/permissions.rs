@@ -1,5 +1,5 @@
-//! A secured cluster in a storm, with permissions and passwords that go and come back. Drawn from a random stream of
-//! its own, so that the rest of the storm does not change.
+//! Secures the cluster of a storm, and revokes and restores ACLs and passwords. Uses its own random stream, so that the
+//! rest of the storm does not change.
 
 use super::draw::Draw;
 use partitura_engine::base::{Micros, NodeId};
@@ -24,7 +24,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     }
     let permissions = setup.required_acls();
     for _ in 0..draw.small(1, 8) {
-        // Some come before a client's first request.
+        // Some of these faults come before a client's first request.
         let at = draw.between(500_000, calm_us - 1_000_000);
         let fault = fault(&draw.one_of(&permissions), &mut draw);
         let until = at + draw.millis(50, 8_000);
@@ -35,7 +35,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// An action that takes this permission away, alone or with others.
+/// Draws an action that revokes `permission`, alone or with others: it deletes the ACL, adds a deny ACL, or changes or
+/// deletes the user's password.
 fn fault(permission: &Acl, draw: &mut Draw) -> Command {
     let mut deny = Acl {
         is_deny: true,
@@ -53,13 +54,14 @@ fn fault(permission: &Acl, draw: &mut Draw) -> Command {
     Command::for_acl(&deny, true)
 }
 
-/// Sets a user's password with `=VALUE`, or deletes it.
+/// Returns the action that sets a user's password if `value` is `=PASSWORD`, or deletes it if `value` is empty.
 fn password(user: &str, value: &str) -> Command {
     let action = format!("alter-configs:users/{user}:{}{value}", Login::MECHANISM);
     parse_action(&action).expect("invariant storm-has-valid-actions")
 }
 
-/// The action that gives back what a fault has taken; `None` if it takes no permission.
+/// Returns the action that restores the permission or password that `fault` revoked, or `None` if `fault` revokes
+/// neither.
 pub(super) fn ending(fault: &Command) -> Option<Command> {
     let Command::Admin { call, resource, value } = fault else {
         return None;
@@ -76,8 +78,9 @@ pub(super) fn may_hide_topic(action: &Command) -> bool {
     matches!(action, Command::Admin { call: AdminCall::CreateAcl | AdminCall::DeleteAcl, value, .. } if value.get("topic").is_some())
 }
 
-/// Restarts each consumer whose own producer was refused at its first authentication. Java's never writes after that
-/// (the recorded story `password-comes-late`), so the consumer would wait for its copies for ever.
+/// Returns the commands that restart each consumer whose own producer failed its first authentication. The Java
+/// producer never writes after that (see the recording `password-comes-late`), so the consumer would wait for ever for
+/// its retry records and dead letters to be acknowledged.
 pub(super) fn restarts(world: &World) -> Vec<Command> {
     let is_stuck = |number: &u8| {
         world
@@ -96,7 +99,7 @@ pub(super) fn restarts(world: &World) -> Vec<Command> {
     stuck.map(NodeId::Consumer).flat_map(restart).collect()
 }
 
-/// Gives all permissions and passwords back.
+/// Returns the commands that restore all permissions and passwords that `faults` revoked.
 pub(super) fn relief(faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
     faults.iter().filter_map(|(_, fault)| ending(fault))
 }

@@ -1,5 +1,5 @@
-//! Applications that write topics in a storm: with retries, to several topics, beside other writers, or as the two
-//! steps of a salted count. Drawn from a random stream of its own, so that the rest of the storm does not change.
+//! Adds applications that write to topics to a storm: with retries, with several outputs, alongside other writers, or
+//! as the two stages of a salted count. Uses its own random stream, so that the rest of the storm does not change.
 
 use super::applications::consumers;
 use super::draw::Draw;
@@ -9,7 +9,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{Limits, Setup, parse_action};
 use partitura_engine::sim::Command;
 
-/// Percentage of storms with one of them.
+/// Percentage of storms with applications that write to topics.
 const PERCENT: u32 = 20;
 
 const CARTS: &str = "carts";
@@ -55,7 +55,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// An action and, after a space, the one that ends it.
+/// Draws a fault of a consumer. Returns its action and the action that ends it, separated by a space.
 fn draw_fault(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
     match draw.below(5) {
         0 => format!("crash:c{consumer} start:c{consumer}"),
@@ -68,10 +68,11 @@ fn draw_fault(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
     }
 }
 
-/// Gives the transactions of applications the time that slow brokers need. After a fault, an application sends all of
-/// its backlog in one transaction. If the brokers cannot take that within `transaction.timeout.ms`, the coordinator
-/// aborts each attempt (`TransactionCoordinator.abortTimedOutTransactions`), and the application never gets further.
-/// The backlog can also be one request. If that takes longer than `request.timeout.ms`, no attempt gets its answer.
+/// Adjusts the transaction timeout and the brokers' throughput so that transactional applications make progress on slow
+/// brokers. After a fault, an application sends its whole backlog in one transaction. If the brokers cannot take that
+/// within `transaction.timeout.ms`, the coordinator aborts each attempt
+/// (`TransactionCoordinator.abortTimedOutTransactions`), and the application never advances. The backlog can also be
+/// one request. If that takes longer than `request.timeout.ms`, every attempt times out.
 pub(super) fn fit_transactions(setup: &mut Setup) {
     const MIN_MS: u64 = 15_000;
     const BACKLOG_RECORDS: u64 = 2_000;
@@ -130,8 +131,8 @@ fn add_group(group: &str, (inputs, outputs): (&str, &str), setup: &mut Setup, dr
     set(setup, group, "processing.guarantee", &guarantee);
 }
 
-/// An application with one or two outputs, which has retries or a second input. Others may write its first output, too.
-/// Returns its faults.
+/// Adds an application with one or two output topics, and with either retries or a second input topic. Other clients
+/// may write to its first output, too. Returns the faults that the application can have.
 fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     add_topic(CARTS, true, setup, draw);
     add_topic(WISHES, true, setup, draw);
@@ -180,7 +181,8 @@ fn writers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     .into()
 }
 
-/// One or two counts of keys that spread their subjects, and a merge. Returns their faults.
+/// Adds one or two applications that count records with salted or compound keys, and one that merges their partial
+/// counts. Returns the faults that they can have.
 fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     add_topic(VIEWS, true, setup, draw);
     add_topic(COUNTS, false, setup, draw);
@@ -211,7 +213,8 @@ fn salted_count(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     possible_faults
 }
 
-/// Most steps use Kafka Streams. They commit often, so that no lag is left when the storm is over.
+/// Adds one stage of a salted count, usually with Kafka Streams. The stage then commits often, so that no lag is left
+/// when the storm is over.
 fn add_step(group: &str, operation: &str, topics: (&str, &str), setup: &mut Setup, draw: &mut Draw) {
     add_group(group, topics, setup, draw);
     set(setup, group, "stream.operation", &operation);

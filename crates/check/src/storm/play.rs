@@ -6,7 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// The most inputs of a run. A run with more does not end.
+/// The maximum number of simulation inputs in a storm. A run that exceeds it is reported as endless.
 const MAX_INPUTS: u64 = 6_000_000;
 /// The number of events kept for the causal chain of a failure.
 const KEPT_EVENTS: usize = 200_000;
@@ -15,15 +15,15 @@ const LOOK_EVERY_US: Micros = 500_000;
 
 /// After [`Storm::until_us`] a run continues as long as any work was done within this time.
 const AT_WORK_FOR_US: Micros = 5_000_000;
-/// Dead letters are sent back after this time without work.
+/// Dead letters are redriven again after this much time without progress.
 const REDRIVEN_AGAIN_US: Micros = 2_000_000;
-/// A record that fails every time would be sent back for ever.
+/// The maximum number of extra redrives. Without a limit, a record that always fails would be redriven for ever.
 const MAX_REDRIVES: u32 = 10;
 
 /// The result of a storm.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct StormOutcome {
-    /// The seed.
     pub seed: u64,
     /// The preferred kind of fault.
     pub theme: Theme,
@@ -114,7 +114,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                 && look_at == work.1 + REDRIVEN_AGAIN_US
             {
                 redrives += 1;
-                // Includes the letters that died since the last time.
+                // This includes the records that became dead letters since the last redrive.
                 for command in applications::redrive(&storm.calm_setup) {
                     world.schedule(look_at, command);
                 }

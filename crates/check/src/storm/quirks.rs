@@ -1,14 +1,14 @@
-//! The quirks of other libraries than Java's in a storm, and workers, producers that wait for each answer, and the ways
-//! of retries between groups. Drawn from a random stream of its own, so that the rest of the storm does not change.
+//! Adds client quirks to a storm: the behaviour of non-Java libraries, workers, producers that await each response, and
+//! variants of retry topics. Uses its own random stream, so that the rest of the storm does not change.
 
 use super::draw::Draw;
 use partitura_engine::apps::workload::SourceKind;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
-/// Percentage of storms with such quirks.
+/// Percentage of storms with client quirks.
 const SHARE_PERCENT: u32 = 35;
 
-/// Adds the quirks, in any mix. The timeouts stay those of the storm.
+/// Adds a random mix of client quirks to some storms, without changing their timeouts.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm habits");
     if !draw.percent(SHARE_PERCENT) {
@@ -36,7 +36,8 @@ pub(super) fn add(setup: &mut Setup) {
             }
         }
     }
-    // Records that queue up in front of such a producer would outlast the patience of a storm.
+    // Records that queue up before a producer that awaits each send would not drain within the storm's recovery
+    // deadline.
     let waiting = setup
         .topics
         .iter()
@@ -48,7 +49,7 @@ pub(super) fn add(setup: &mut Setup) {
     }
 }
 
-/// Leaves the setup as it is if the setting would be refused, or have no effect.
+/// Applies a setting, unless it would make the setup invalid or have no effect.
 fn set_if_it_fits(setup: &mut Setup, name: &str, value: &str) {
     let (mut tried, setting) = (setup.clone(), ScopedSetting::named(name));
     let applied = setting.and_then(|setting| setting.apply(value, &mut tried).map(|()| setting));

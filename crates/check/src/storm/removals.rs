@@ -16,7 +16,8 @@ const FULL_DISK_PERCENT: u32 = 15;
 const TOPIC: &str = "profiles";
 const GROUP: &str = "directory";
 
-/// Adds these faults before `calm_us` to some storms, with a topic and a group for them.
+/// Adds full disks, tombstones and deletions before `calm_us` to some storms, with a topic and a group for the
+/// deletions.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm removals");
     let moment = |draw: &mut Draw| draw.between(3_000_000, calm_us - 3_000_000);
@@ -75,7 +76,8 @@ fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
     set(setup, GROUP, "isolation.level", &level);
 }
 
-/// Adds a tombstone to the listed records of a topic; the last topic is the new one.
+/// Adds a tombstone to the scripted records of a random topic. If the setup lacks that topic, uses the last one, which
+/// this module added.
 fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut Draw) {
     let name = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
     let topic = setup.find_topic(name).unwrap_or(setup.topics.len() - 1);
@@ -89,7 +91,7 @@ fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut Draw) {
     listed.sort_by_key(|event| event.at_us);
 }
 
-/// A call of `delete-records`, or a change of what the log keeps.
+/// Draws a call of `delete-records`, or a change of the retention or the cleanup policy.
 fn removal(setup: &Setup, draw: &mut Draw) -> Command {
     let topic = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
     let topic = setup.find_topic(topic).map_or(TOPIC, |_| topic);

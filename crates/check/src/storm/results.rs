@@ -1,4 +1,4 @@
-//! What the outputs of applications have when a storm is over.
+//! Checks the contents of the applications' output topics after a storm.
 
 use super::converge::standstill;
 use super::settled::has_consumer;
@@ -12,7 +12,7 @@ use partitura_engine::log::{LogEntry, Timestamp};
 use partitura_engine::sim::Focus;
 use std::collections::BTreeMap;
 
-/// Counts by the start of their window and their subject.
+/// Record counts by window start and subject.
 type Totals = BTreeMap<(Timestamp, KeyId), u32>;
 
 /// The batches of a topic that are committed and not aborted.
@@ -23,9 +23,9 @@ fn batches<'h>(topic: &'h str, history: &'h History) -> impl Iterator<Item = &'h
     })
 }
 
-/// An application that skips no record has written a result for each one to each output, with any guarantee. That
-/// includes the records that went through its retry topics, and the dead letters that were sent back. With
-/// transactions, all outputs have the same results.
+/// Checks that an application that skips no record has written a result for each input record to each output topic,
+/// under any processing guarantee. That includes records that went through its retry topics, and redriven dead letters.
+/// With transactions, all outputs must have the same results. Returns a description of the first violation.
 pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     let (application, history, setup) = (&focus.group().application, checker.history(), focus.setup());
     let skips = application.policy != FailurePolicy::Stop && !application.has_dead_letters();
@@ -81,7 +81,8 @@ fn is_at_work(focus: Focus) -> bool {
     has_consumer(Some(focus)) && focus.group().side_roles().into_iter().all(runs)
 }
 
-/// Why records may be gone before the group has read them, or why it may have no topic to write to.
+/// Returns the waiver that applies if the group's input or output topic was deleted, or if input records were deleted,
+/// possibly before the group read them.
 fn removal(focus: Focus, history: &History) -> Option<Waiver> {
     let names = [focus.topic().name.as_str()].into_iter();
     let mut topics = names.chain(focus.group().application.output_topics());
@@ -95,9 +96,10 @@ fn removal(focus: Focus, history: &History) -> Option<Waiver> {
         })
 }
 
-/// A merge has the exact total of each subject and window, if its counts are written in transactions and it reads only
-/// committed ones. With `exactly_once_v2`, these totals are also its last results. At least once promises nothing: a
-/// consumer that has lost its partition can write an older count after a newer one.
+/// Checks that an application that merges partial counts has the exact total of each subject and window, if the counts
+/// are written in transactions and it reads only committed ones. With `exactly_once_v2`, its last results must equal
+/// these totals, too. At-least-once guarantees nothing: a consumer that has lost its partition can write an older count
+/// after a newer one. Returns a description of the violation.
 pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     let (application, history, setup) = (&merge.group().application, checker.history(), merge.setup());
     let count_at = |group| merge.world().on(setup.topics_of(group)[0], group);
@@ -150,7 +152,8 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
     ))
 }
 
-/// Adds the records that a count must count. Kafka Streams drops those without a key (the story `count-without-key`).
+/// Adds the input records of the counting application `count` to the expected `totals`. Kafka Streams drops records
+/// without a key (see the recording `count-without-key`).
 fn add_records(count: Focus, windows: Windows, history: &History, totals: &mut Totals) {
     let needs_key = count.group().application.stream.is_kafka_streams();
     for entry in batches(&count.topic().name, history) {

@@ -1,4 +1,4 @@
-//! Whether retry topics, share groups and the work queue are finished.
+//! Checks that retry topics, share groups and the work queue are drained after a storm.
 
 use super::retries::TOO_SMALL;
 use partitura_engine::apps::application::Role;
@@ -7,14 +7,15 @@ use partitura_engine::base::{NodeId, Offset, PartitionId, TopicId};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::wire::OffsetSpec;
 
-/// The first thing left to do in a group's retry topics and dead-letter topic, once all records can be processed.
+/// Describes the first unfinished work in a group's retry topics and dead-letter topic, or returns `None` if they are
+/// drained. Assumes that all records can be processed by now.
 pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
     let mut roles = focus.group().side_roles().into_iter();
     let letters_stay = refuses_redrives(focus);
     roles.find_map(|role| unread_beside(&focus, &focus.group().name_for(role), reads_count, letters_stay))
 }
 
-/// Whether dead letters are sent back to a retry topic that is too small for any copy.
+/// Whether dead letters are redriven to a topic whose `max.message.bytes` is too small for any retry record.
 fn refuses_redrives(focus: Focus) -> bool {
     let topic = focus.topic_for(focus.group().application.redrives_to());
     let log = focus
@@ -24,8 +25,8 @@ fn refuses_redrives(focus: Focus) -> bool {
     log.is_some_and(|log| log.max_message_bytes.0 == Some(TOO_SMALL.into()))
 }
 
-/// Describes the records that the group of a retry topic or of a DLQ has not read. A consumer whose `poll()` threw does
-/// not come back.
+/// Describes the records that the group of a retry topic or of a DLQ has not finished, or returns `None` if there are
+/// none. Ignores consumers that are gone: a consumer whose `poll()` threw does not come back.
 fn unread_beside(world: &World, group: &str, reads_count: bool, letters_stay: bool) -> Option<String> {
     let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != Role::Main;
     let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();

@@ -1,12 +1,12 @@
-//! Retries that seek back, and copies that are too large. Drawn from a random stream of its own, so that the rest of
-//! the storm does not change.
+//! Adds retries that seek back to a storm, and size limits that reject retry records and dead letters. Uses its own
+//! random stream, so that the rest of the storm does not change.
 
 use super::draw::Draw;
 use super::topics::set;
 use partitura_engine::apps::application::{FailurePolicy, Operation};
 use partitura_engine::setup::Setup;
 
-/// A limit in bytes that no copy keeps, because its headers are larger.
+/// A size limit in bytes that every retry record and dead letter exceeds, because its headers alone are larger.
 pub(super) const TOO_SMALL: u32 = 200;
 
 /// Changes how some of the groups handle their failures.
@@ -14,7 +14,8 @@ pub(super) fn add(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm retries");
     for group in 0..setup.groups.len() {
         let name = setup.groups[group].name().to_owned();
-        // A record with an unreadable schema also fails in the calm. A seek after each would outlast the storm.
+        // A record with an unreadable schema still fails after the faults have ended. Seeking back for each one would
+        // outlast the storm.
         let may_seek = !setup.systems.has_registry;
         match setup.groups[group].application.policy {
             FailurePolicy::InPlace if may_seek && draw.percent(60) => {

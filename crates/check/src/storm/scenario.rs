@@ -5,7 +5,7 @@ use partitura_engine::sim::Command;
 use partitura_lesson::{Glossary, IntendedSymptoms, Scenario, Span, Text};
 
 impl Storm {
-    /// The storm as a scenario. The description names the broken invariant.
+    /// Converts the storm to a scenario, whose summary names the `broken` invariant.
     pub fn scenario(&self, broken: Option<&str>) -> Scenario {
         let seed = self.calm_setup.seed;
         let what = broken.unwrap_or("nothing");
@@ -28,7 +28,8 @@ impl Storm {
         }
     }
 
-    /// Reads a scenario that [`Storm::scenario`] wrote. The calm begins when producers stop sending.
+    /// Converts a scenario from [`Storm::scenario`] back to a storm. The recovery phase begins when the producers stop
+    /// sending.
     pub fn from_scenario(scenario: &Scenario) -> Self {
         let mut calm_setup = scenario.setup.clone();
         let mut faults = std::mem::take(&mut calm_setup.commands);

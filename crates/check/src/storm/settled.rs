@@ -1,4 +1,4 @@
-//! What the systems around Kafka promise when a storm is over.
+//! Checks the guarantees of the systems around Kafka after a storm.
 
 use super::results::{unwritten, wrong_total};
 use crate::{Checker, Waiver};
@@ -9,8 +9,8 @@ use partitura_engine::log::{Log, LogEntry, Record};
 use partitura_engine::sim::{Focus, ProcessState, World};
 use partitura_engine::trace::Region;
 
-/// The first promise that does not hold. One about records holds only as long as Kafka has lost none of the topics that
-/// it rests on.
+/// Describes the first violated guarantee of the systems around Kafka, or returns `None` if all hold. A guarantee about
+/// records is waived if Kafka may have lost records of a topic that it depends on.
 pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
     let mut groups = world.topics().flat_map(Focus::groups);
     let is_rolling = world.rolling().is_some_and(|rolling| !rolling.is_done);
@@ -32,13 +32,14 @@ pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
         })
 }
 
-/// Why one of these topics may lack committed records.
+/// Returns the waiver that explains why one of `topics` may lack committed records, if any.
 fn loss(topics: &[&str], checker: &Checker) -> Option<Waiver> {
     topics.iter().find_map(|topic| checker.history().topic_loss(topic))
 }
 
-/// The second of two writes may be missing, but never the first. With an outbox, none is missing, but for
-/// those that a snapshot has skipped.
+/// Checks that the service's database and its topic agree, and describes the mismatch if not. With dual writes, the
+/// second write may be missing, but never the first. With an outbox, only the writes that a snapshot has skipped may be
+/// missing.
 fn disagreement(world: &World, checker: &Checker) -> Option<String> {
     let (both, writes) = (world.agreement()?, world.setup().systems.service_writes);
     let skipped = world.database().map_or(0, Database::skipped_by_snapshot);
@@ -49,7 +50,8 @@ fn disagreement(world: &World, checker: &Checker) -> Option<String> {
         .then(|| format!("the database and the topic disagree: {both:?}"))
 }
 
-/// MirrorMaker copies every record, and a translated offset skips none.
+/// Checks that MirrorMaker has replicated every record, and that no translated offset skips one. Returns a description
+/// of the violation.
 fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     let (source, history) = (world.mirrored()?, checker.history());
     let copy = world.mirror_copy().map_or("", |copy| &copy.topic().name);
@@ -78,9 +80,10 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     })
 }
 
-/// Whether MirrorMaker's task has failed in a region whose copy limits the age of records. The copy gets
-/// `message.timestamp.before.max.ms` from its source, because `DefaultConfigPropertyFilter` excludes only the broker's
-/// setting of that name. A record keeps its timestamp, so it can be too old when it arrives, and at each later attempt.
+/// Whether MirrorMaker's task has failed in a region whose remote topic limits the age of records. The remote topic
+/// inherits `message.timestamp.before.max.ms` from its source, because `DefaultConfigPropertyFilter` excludes only the
+/// broker's setting of that name. A record keeps its timestamp, so it can be too old when it arrives, and at each later
+/// attempt.
 fn refuses_old_records(target: &World) -> bool {
     let copy = target
         .mirror_copy()
@@ -90,15 +93,16 @@ fn refuses_old_records(target: &World) -> bool {
         && target.process_of(NodeId::System(System::Mirror)) != Some(ProcessState::Running)
 }
 
-/// A replay, or a changelog with exactly-once, counts each record once. At least once promises nothing: a consumer that
-/// has lost its partition is not fenced, and can overwrite a count with an older one.
+/// Checks that a counting application has counted each record once, if it restores its state by replay or from a
+/// changelog with exactly-once. At-least-once guarantees nothing: a consumer that has lost its partition is not fenced,
+/// and can overwrite a count with an older one. Returns a description of the violation.
 fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     let application = &focus.group().application;
     if application.stream.operation != Operation::Count || !has_consumer(Some(focus)) {
         return None;
     }
     let counted: u64 = focus.counts(None).sum();
-    // Kafka Streams drops a record without a key (the story `count-without-key`).
+    // Kafka Streams drops a record without a key (see the recording `count-without-key`).
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
     let to_count = |log: &Log| {
         log.end()
@@ -123,7 +127,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     is_wrong.then(|| format!("{} has counted {counted} of {records} records", focus.group().name()))
 }
 
-/// A consumer whose `poll()` threw has stopped for good.
+/// Whether the group has a consumer that has not stopped. A consumer whose `poll()` threw has stopped for good.
 pub(super) fn has_consumer(group: Option<Focus>) -> bool {
     let runs = |group: Focus| {
         group
@@ -133,7 +137,8 @@ pub(super) fn has_consumer(group: Option<Focus>) -> bool {
     group.is_some_and(runs)
 }
 
-/// Each message of another broker is processed, a dead letter or refused, if a consumer may get it.
+/// Checks that a non-Kafka broker has lost no message, and that none is still waiting while a consumer is up. A message
+/// is finished once it is processed, dead-lettered or rejected. Returns a description of the violation.
 fn undelivered(world: &World, product: System) -> Option<String> {
     let broker = world.other_broker(product)?;
     let (metrics, waiting) = (broker.metrics(), broker.waiting());

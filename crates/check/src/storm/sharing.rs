@@ -19,7 +19,8 @@ pub(super) struct Sharing {
 }
 
 impl Sharing {
-    /// Draws them for the storm with that seed, and puts them into `setup`. Returns `None` when there are none.
+    /// Draws share groups, a work queue or both for the storm with that seed, and adds them to `setup`. Returns `None`
+    /// if the storm gets neither.
     pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm sharing");
         if !draw.percent(SHARE_PERCENT) {

@@ -11,8 +11,8 @@ use partitura_engine::setup::{GroupSetup, Setup, TopicSetup};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
-/// The smallest storm found that breaks the same invariant, after at most `tries` plays; `None` when the storm breaks
-/// none. Calls `told` with each smaller storm.
+/// Returns the smallest storm found in at most `tries` runs that breaks the same invariant as `storm`, or `None` if
+/// `storm` breaks none. Calls `told` with each smaller storm.
 pub fn shrink(storm: &Storm, tries: u32, mut told: impl FnMut(&Storm)) -> Option<Storm> {
     let violation = play(storm).violation?;
     let mut search = Search {

@@ -10,15 +10,16 @@ use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
-/// Percentage of storms with one of them.
+/// Percentage of storms with one of these external systems.
 const PERCENT: u32 = 40;
-/// The topic and the group of the system.
+/// The topic of the external system. `GROUP` reads it.
 const TOPIC: &str = "bookings";
 const GROUP: &str = "tickets";
 const TABLE: &str = "venues";
 const CHANGELOG: &str = "tickets-changelog";
 
-/// Sets a system up. Returns the faults that it can have: each is an action and, after a space, the one that ends it.
+/// A function that sets up one kind of external system and returns its possible faults. Each fault is an action,
+/// followed by a space and the action that ends it, if any.
 type Kind = fn(&mut Setup, &mut Draw) -> Vec<String>;
 
 /// Adds a system to some storms, and its faults before `calm_us`.
@@ -41,8 +42,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// How much longer than other storms this one may take to recover: the clients of Pulsar need 51 s to find a new
-/// broker.
+/// Returns the extra time that this storm gets to recover: Pulsar's clients need 51 s to find a new broker.
 pub(super) fn extra_patience_us(setup: &Setup) -> Micros {
     if setup.systems.has(System::Pulsar) {
         51_000_000
@@ -51,7 +51,7 @@ pub(super) fn extra_patience_us(setup: &Setup) -> Micros {
     }
 }
 
-/// Ends the requests to the service, and starts the systems that are down.
+/// Returns the commands that start the external systems again, and stop the requests to the service.
 pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
     let systems = [System::Service, System::Connect, System::Registry].into_iter();
     let starts = systems
@@ -69,7 +69,8 @@ pub(super) fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToStrin
     applied.expect("invariant storm-is-within-the-settings");
 }
 
-/// Adds the topic and its group. Returns the faults of one of its consumers.
+/// Adds the comma-separated `topics` and a group that reads them. Returns the possible faults of one of the group's
+/// consumers.
 fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let first = consumers(setup) + 1;
     for topic in topics.split(',') {
@@ -160,7 +161,8 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     possible_faults
 }
 
-/// Its tasks wait for each other's partitions, and must still catch up.
+/// Adds a stream-table join, whose tasks wait for data in both input partitions and must still catch up. Returns its
+/// possible faults.
 fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let possible_faults = topic_and_group(&format!("{TOPIC},{TABLE}"), setup, draw);
     same_partitions(TABLE, setup);
@@ -173,8 +175,8 @@ fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     possible_faults
 }
 
-/// Most stream applications use Kafka Streams. They commit often, so that no lag is left when the storm is over.
-/// Returns whether this one does.
+/// Decides whether the stream application uses Kafka Streams, as most do, and returns `true` if so. The application
+/// then commits often, so that no lag is left when the storm is over.
 fn library(setup: &mut Setup) -> bool {
     let mut draw = Draw::named(setup.seed, "storm kafka streams");
     if draw.percent(25) {
@@ -192,7 +194,7 @@ fn library(setup: &mut Setup) -> bool {
     true
 }
 
-/// Makes a topic fit to get the records of [`TOPIC`], and no others.
+/// Gives `topic` as many partitions as [`TOPIC`], and no traffic of its own.
 fn same_partitions(topic: &str, setup: &mut Setup) {
     let partitions = setup
         .find_topic(TOPIC)
@@ -201,7 +203,8 @@ fn same_partitions(topic: &str, setup: &mut Setup) {
     set(setup, topic, "rate", &0);
 }
 
-/// They get the records of the stormy topic, and the faults of its consumers.
+/// Adds RabbitMQ, SQS and Pulsar, which get the records of the storm's main topic and the faults of its consumers.
+/// Returns their own possible faults.
 fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     set_for_run(setup, "rabbitmq.queue", &"on");
     set_for_run(setup, "rabbitmq.prefetch", &draw.one_of(&[0, 1, 10]));

@@ -1,4 +1,4 @@
-//! Tiered storage in a storm, with a store that refuses or is slow. Drawn from a random stream of its own, so that the
+//! Adds tiered storage to a storm, with a remote store that fails or is slow. Uses its own random stream, so that the
 //! rest of the storm does not change.
 
 use super::draw::Draw;
@@ -11,7 +11,8 @@ use partitura_engine::sim::Command;
 /// Percentage of storms with a remote store.
 const PERCENT: u32 = 30;
 
-/// Tiers the topics of some storms that are not compacted, and adds faults of the store before `calm_us`.
+/// Enables tiered storage in some storms, for topics that are not compacted, and adds faults of the remote store before
+/// `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm tiers");
     if !draw.percent(PERCENT) {
@@ -61,7 +62,7 @@ fn tier(topic: usize, setup: &mut Setup, draw: &mut Draw) {
     set(setup, &name, "remote.copy.lag.ms", &draw.one_of(&[0, 0, 0, -1]));
 }
 
-/// Ends the faults of the store.
+/// Returns the commands that end the faults of the remote store.
 pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
     let ends = [Command::StoreWorks, Command::SlowStore(setup.broker.remote_read_us)];
     ends.into_iter().filter(|_| setup.broker.has_remote_store)

@@ -8,7 +8,8 @@ use partitura_engine::setup::Setup;
 /// Percentage of storms in which applications set timestamps.
 const PERCENT: u32 = 25;
 
-/// Gives the producers of some topics other clocks or late records, and the topics a defence against them.
+/// Gives the producers of some topics wrong clocks or late records. Some of these topics get `LogAppendTime` or a limit
+/// on the age of timestamps.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm timestamps");
     if !draw.percent(PERCENT) {
@@ -20,7 +21,7 @@ pub(super) fn add(setup: &mut Setup) {
         }
         let topic = setup.topics[index].name.clone();
         let has_windows = |group: usize| setup.groups[group].application.stream.window_us > 0;
-        // A window would drop records from 1970, and the check of counts demands each one.
+        // A window would drop records from 1970, but the check of the counts requires every record.
         let kinds = if setup.groups_of(index).any(has_windows) { 3 } else { 5 };
         let clocks = [clock(kinds, &mut draw), clock(kinds, &mut draw)];
         set(setup, &topic, "producer.clock", &clocks.join(","));
@@ -39,7 +40,8 @@ pub(super) fn add(setup: &mut Setup) {
     }
 }
 
-/// One of the first `kinds` of clocks.
+/// Draws a value of `producer.clock` from the first `kinds` of five kinds. The last two kinds are far off, such as
+/// timestamps in seconds.
 fn clock(kinds: u64, draw: &mut Draw) -> String {
     match draw.between(1, kinds) {
         1 => "right".to_owned(),

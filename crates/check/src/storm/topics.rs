@@ -40,7 +40,8 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     }
 }
 
-/// Puts the stormy topic and group behind the others, which shows whether any code treats the first ones differently.
+/// Moves the storm's main topic and group to the end of their lists, to reveal code that treats the first topic or
+/// group differently.
 fn move_to_the_end(setup: &mut Setup, faults: &mut [(Micros, Command)]) {
     for (_, command) in faults.iter_mut().filter(|(_, command)| command.split().0.is_none()) {
         match command.fact().scope() {
@@ -70,7 +71,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "replication.factor", &copies);
     set(setup, topic, "producers", &draw.small(1, 2));
     set(setup, topic, "acks", &draw.one_of(&["0", "1", "all", "all", "all"]));
-    // The brokers' capacity was drawn for the stormy topic, so the others add little load.
+    // The brokers' capacity was drawn for the storm's main topic, so the other topics must add little load.
     set(setup, topic, "rate", &draw.one_of(&[2, 5, 10]));
     set(setup, topic, "value.bytes", &10);
     set(setup, topic, "send.limit", &"");
@@ -104,7 +105,7 @@ fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut Draw) {
     }
 }
 
-/// An action and, after a space, the one that ends it.
+/// Draws a fault. Returns its action, followed by a space and the action that ends it, if any.
 fn draw_fault((topic, group, consumer): (&str, &str, u8), setup: &Setup, draw: &mut Draw) -> String {
     match draw.below(9) {
         0 => format!("crash:c{consumer} start:c{consumer}"),

@@ -11,16 +11,17 @@ use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::Command;
 use partitura_engine::wire::{Feature, KafkaVersion};
 
-/// Percentage of storms with versions.
+/// Percentage of storms with upgrades.
 const PERCENT: u32 = 25;
 
-/// Adds versions to some storms, and their actions before `calm_us`.
+/// Gives some storms an initial Kafka version, and adds restarts, finalizations and feature downgrades before
+/// `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm upgrades");
     if !draw.percent(PERCENT) {
         return;
     }
-    // Clients whose protocol the cluster lacks would end at once.
+    // A client would exit at once if the cluster lacked its protocol.
     let has = |protocol| setup.groups.iter().any(|group| group.consumer.protocol == protocol);
     let releases: &[&str] = match () {
         () if setup.share_consumer_count() > 0 || has(Protocol::Streams) => &["4.2", "4.4"],
@@ -60,7 +61,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// One node of each process.
+/// Returns one node per server process: each broker, and each controller that does not share a broker's process.
 fn nodes(setup: &Setup) -> Vec<NodeId> {
     let controllers = (1..=setup.controllers)
         .filter(|_| !setup.combined)
@@ -68,7 +69,8 @@ fn nodes(setup: &Setup) -> Vec<NodeId> {
     (1..=setup.brokers).map(NodeId::Broker).chain(controllers).collect()
 }
 
-/// Gives the newest version to each node that may have got another one, because an old one may not start.
+/// Returns the commands that restart each node with the newest version if it may have an older one, because an old
+/// version may fail to start.
 pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
     let version = KafkaVersion::V4_4;
     let restarted = faults.iter().filter_map(|(_, fault)| match *fault {
@@ -85,9 +87,10 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterat
     nodes.into_iter().map(move |node| Command::Restart { node, version })
 }
 
-/// A partition with an empty ISR gets its last known leader only if eligible leader replicas were on when it lost that
-/// leader, and still are (`PartitionChangeBuilder`, `findings/finalizing-keeps-partition-offline.sh`). So if they were
-/// switched, an administrator has to force an election.
+/// Returns an unclean election if eligible leader replicas may be switched on or off in this storm. A partition with an
+/// empty ISR gets its last known leader only if the feature was on when it lost that leader, and still is
+/// (`PartitionChangeBuilder`, `findings/finalizing-keeps-partition-offline.sh`). So after a switch, an administrator
+/// has to force an election.
 pub(super) fn election(setup: &Setup) -> Option<Command> {
     let levels = levels_of(Feature::EligibleLeaders, setup);
     let election = parse_action("elect-leaders:unclean").expect("invariant storm-has-valid-actions");
