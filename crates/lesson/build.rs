@@ -10,7 +10,7 @@ use std::{env, fs};
 use toml::de::{DeTable, DeValue};
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
-/// Makes Rust code from a TOML file.
+/// A function that generates Rust code from a TOML file.
 type Generator = fn(&DeValue) -> Outcome<String>;
 
 fn main() {
@@ -116,7 +116,8 @@ fn listed_lesson(id: &str, lesson: &DeValue) -> Outcome<String> {
     ))
 }
 
-/// A new lesson may lack its question until the test of the index has copied it.
+/// Returns the question of an index entry, or an empty string. A new lesson may lack one until the index test has
+/// copied it in.
 fn question<'v>(entry: &'v DeValue) -> &'v str {
     text(entry, "question").unwrap_or("")
 }

@@ -1,22 +1,22 @@
-//! Counts and rates.
+//! Formats counts and rates.
 
-/// A narrow no-break space, between the thousands.
+/// The thousands separator: a narrow no-break space.
 pub const THIN: char = '\u{202f}';
 
-/// `2913` → `2 913`.
+/// Formats a number with thousands separators: `2913` → `2 913`.
 #[must_use]
 pub fn grouped(n: u64) -> String {
     thousands(n, THIN)
 }
 
-/// `−2 913`
+/// Formats a signed number with thousands separators and a typographic minus: `−2 913`.
 #[must_use]
 pub fn signed(n: i32) -> String {
     let minus = if n < 0 { "−" } else { "" };
     format!("{minus}{}", grouped(n.unsigned_abs().into()))
 }
 
-/// [`grouped`] with plain spaces, for messages that a terminal or a file shows, too.
+/// Like [`grouped`], but with ASCII spaces, for messages that also appear in a terminal or a file.
 #[must_use]
 pub fn grouped_ascii(n: u64) -> String {
     thousands(n, ' ')
@@ -34,7 +34,7 @@ fn thousands(n: u64, space: char) -> String {
     text
 }
 
-/// `n` in a larger unit, rounded down to that many places: 12 590 in thousands with one place is `12.5`.
+/// Formats `n / unit`, rounded down to `places` decimal places: 12 590 with a unit of 1 000 and one place is `12.5`.
 pub(crate) fn decimal_down(n: u64, unit: u64, places: u32) -> String {
     let fraction = n % unit * 10_u64.pow(places) / unit;
     format!("{}.{fraction:0width$}", grouped(n / unit), width = places as usize)
@@ -47,7 +47,7 @@ pub(crate) fn short_decimal_down(n: u64, unit: u64, places: u32) -> String {
     text
 }
 
-/// `1 record`, `2 records`
+/// Formats a count with the noun `one`, adding an s for the plural: `1 record`, `2 records`.
 #[must_use]
 pub fn counted(n: u64, one: &str) -> String {
     if n == 1 {
@@ -57,13 +57,13 @@ pub fn counted(n: u64, one: &str) -> String {
     }
 }
 
-/// The first word for one thing, and the second for several: `is` or `are`.
+/// Returns `one` if `n` is 1, and otherwise `several`: `is` or `are`.
 #[must_use]
 pub fn for_count<'w>(n: usize, one: &'w str, several: &'w str) -> &'w str {
     if n == 1 { one } else { several }
 }
 
-/// Short enough for a narrow cell: `999`, `12k`, `3.4M`.
+/// Abbreviates a count for a narrow cell, rounding down: `999`, `12k`, `3.4M`.
 #[must_use]
 pub fn compact_down(n: u64) -> String {
     match n {
@@ -74,7 +74,8 @@ pub fn compact_down(n: u64) -> String {
     }
 }
 
-/// A measured number, so that it does not change with each frame: `0.5`, `3`, `83`, `6 000`.
+/// Rounds a measurement to at most two significant digits, so that it does not flicker from frame to frame: `0.5`, `3`,
+/// `83`, `6 000`.
 #[must_use]
 pub fn two_digits_rounded(value: f64) -> String {
     if 0.05 < value && value < 0.95 {
@@ -85,7 +86,7 @@ pub fn two_digits_rounded(value: f64) -> String {
     grouped(whole.saturating_add(unit / 2) / unit * unit)
 }
 
-/// `1st`, `12th`
+/// Formats an English ordinal: `1st`, `12th`.
 #[must_use]
 pub fn ordinal(rank: usize) -> String {
     let ending = match (rank % 100, rank % 10) {

@@ -1,8 +1,8 @@
-//! Estimates. Unlike the readings of a run, they have fractions, and reach petabytes.
+//! Formats estimates. Unlike the measurements of a run, estimates have fractions and can reach petabytes.
 
 use crate::grouped;
 
-/// Rounds to that many significant digits, at least 1. A half rounds up, as on paper.
+/// Rounds `value` to `digits` significant digits. `digits` must be at least 1. Halves round up.
 #[must_use]
 pub fn round_to_digits(value: f64, digits: usize) -> f64 {
     // Formatting alone would round a half to the even digit.
@@ -10,7 +10,7 @@ pub fn round_to_digits(value: f64, digits: usize) -> f64 {
     format!("{nudged:.*e}", digits - 1).parse().unwrap_or(value)
 }
 
-/// Four significant digits, and from 1 000 on a whole number: `0.3125`, `90.72`, `7 258`.
+/// Formats a number with four significant digits, or as a whole number from 1 000 on: `0.3125`, `90.72`, `7 258`.
 #[must_use]
 pub fn four_digits_rounded(value: f64) -> String {
     let short = round_to_digits(value, 4);
@@ -21,7 +21,7 @@ pub fn four_digits_rounded(value: f64) -> String {
     }
 }
 
-/// `90.72 TB`. A kB has 1 000 bytes.
+/// Formats a size with four significant digits: `90.72 TB`. A kB has 1 000 bytes.
 #[must_use]
 pub fn bytes_rounded(bytes: f64) -> String {
     let mut value = bytes;
@@ -34,7 +34,7 @@ pub fn bytes_rounded(bytes: f64) -> String {
     format!("{} PB", four_digits_rounded(value))
 }
 
-/// `$4.84`, `$7 258`
+/// Formats a price, with cents only below $100: `$4.84`, `$7 258`.
 #[must_use]
 pub fn dollars_rounded(dollars: f64) -> String {
     if dollars > 0.0 && dollars < 0.01 {

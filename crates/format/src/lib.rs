@@ -1,9 +1,11 @@
-//! Times, counts, bytes, shares and lists as people read them, on the page and in the command line.
+//! Formats times, counts, bytes, percentages and lists for people to read, on the page and in the command line.
 //!
-//! A name says the rounding: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times are in microseconds, and
-//! shares in thousandths. A plain space stands before a unit, and [`THIN`] between the thousands.
+//! The suffix of a function's name gives its rounding: `_down`, `_up`, `_rounded` to the nearest, or `_exact`. Times
+//! are passed in microseconds, and shares in thousandths. A plain space precedes a unit, and [`THIN`] separates the
+//! thousands.
 //!
-//! **Invariant:** nothing here writes what a program reads. Links, files, traces and Kafka's tools have their own forms.
+//! **Invariant:** no output of this crate is parsed by a program. Links, files, traces and Kafka's tools have their own
+//! formats.
 
 mod count;
 mod estimate;

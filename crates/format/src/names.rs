@@ -1,12 +1,13 @@
-//! Short forms of names that keep the part that differs.
+//! Shortens names while keeping the part that distinguishes them from similar names.
 
 use crate::shortened;
 
-/// The most characters that are kept on each side of a difference.
+/// The maximum number of characters kept on each side of the index at which two names differ.
 const WORD: usize = 11;
 
-/// Cuts a name to at most `most` characters, and keeps the words in which it differs from the others:
-/// `count-KS…changelog`. If its start tells it from all of them, this is [`shortened`]. `others` can have the name.
+/// Shortens `name` to at most `most` characters, and keeps the words in which it differs from `others`:
+/// `count-KS…changelog`. If its start already distinguishes it from all of them, this equals [`shortened`]. `others`
+/// may contain `name` itself.
 #[must_use]
 pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
     let letters: Vec<char> = name.chars().collect();
@@ -21,7 +22,7 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
     let mut is_kept = vec![false; letters.len()];
     let mut length = 1;
     let mut keep = |index: usize| {
-        // A gap is one `…`. A character splits its gap, shortens it, or closes it.
+        // Each run of dropped characters becomes one `…`. Keeping a character splits, shortens or removes such a run.
         let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));
         let longer = length + is_gap(index.wrapping_sub(1)) + is_gap(index + 1);
         if !is_kept[index] && longer <= most {
@@ -38,7 +39,7 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
             if index >= distance && is_word(index - distance, index) {
                 keep(index - distance);
             }
-            // The rest of an early word comes with the start of the name, if there is room.
+            // The rest of a word in the first half is kept below, with the start of the name, if there is space.
             if index >= most / 2 && is_word(index + 1, index + distance + 1) {
                 keep(index + distance);
             }
@@ -56,7 +57,7 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
     short
 }
 
-/// For each other name: the number of characters that both start with.
+/// Returns the length of the common prefix of `name` and each different name in `others`, in characters.
 fn differences(name: &str, others: &[&str]) -> impl Iterator<Item = usize> {
     let others = others.iter().filter(move |other| **other != name);
     others.map(move |other| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count())

@@ -1,14 +1,14 @@
-//! Shares and ratios, from thousandths.
+//! Formats values in thousandths as percentages and ratios.
 
 use crate::count::{decimal_down, grouped, short_decimal_down};
 
-/// `14.2 %`, `50 %`
+/// Formats thousandths as a percentage with at most one decimal: `14.2 %`, `50 %`.
 #[must_use]
 pub fn percent_exact(permille: u64) -> String {
     short_decimal_down(permille, 10, 1) + " %"
 }
 
-/// `14 %`. A small share is not nothing: `<1 %`.
+/// Formats thousandths as a whole percentage: `14 %`. A share above 0 but below 1 % is `<1 %`.
 #[must_use]
 pub fn percent_rounded(permille: u64) -> String {
     match permille {
@@ -17,7 +17,7 @@ pub fn percent_rounded(permille: u64) -> String {
     }
 }
 
-/// `1730` → `1.73`
+/// Formats thousandths as a ratio with two decimals: `1730` → `1.73`.
 #[must_use]
 pub fn ratio_rounded(permille: u64) -> String {
     decimal_down(permille.saturating_add(5), 1_000, 2)

@@ -2,7 +2,7 @@
 
 use crate::count::short_decimal_down;
 
-/// `999 B`, `1 kB`, `12.5 kB`, `3.2 MB`
+/// Formats a size, rounded down to one decimal: `999 B`, `1 kB`, `12.5 kB`, `3.2 MB`.
 #[must_use]
 pub fn bytes_down(bytes: u64) -> String {
     match bytes {

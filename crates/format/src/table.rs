@@ -1,4 +1,4 @@
-//! Enums that are declared together with their words, or other data.
+//! The `table!` macro, which declares an enum together with a label or other data for each variant.
 
 /// Declares an enum with a row of data for each variant. `ALL` lists the variants in order, and `row` returns the data.
 ///

@@ -1,15 +1,15 @@
-//! Lists, and the beginnings and ends of texts.
+//! Formats lists, and capitalises or truncates text.
 
 use crate::grouped;
 use std::fmt::Display;
 
-/// `a`, `a and b`, `a, b and c`
+/// Joins items into an English list: `a`, `a and b`, `a, b and c`.
 #[must_use]
 pub fn listed(things: impl IntoIterator<Item = impl Display>) -> String {
     listed_up_to(usize::MAX, things)
 }
 
-/// Names `most` things, and counts the rest: `a, b and 3 more`.
+/// Lists up to `most` items, and counts the rest: `a, b and 3 more`.
 #[must_use]
 pub fn listed_up_to(most: usize, things: impl IntoIterator<Item = impl Display>) -> String {
     let mut things = things.into_iter();
@@ -25,14 +25,14 @@ pub fn listed_up_to(most: usize, things: impl IntoIterator<Item = impl Display>)
     }
 }
 
-/// `1,2,3`
+/// Joins items with the separator `between`: `1,2,3`.
 #[must_use]
 pub fn joined(things: impl IntoIterator<Item = impl Display>, between: &str) -> String {
     let texts: Vec<String> = things.into_iter().map(|thing| thing.to_string()).collect();
     texts.join(between)
 }
 
-/// Makes a first letter from A to Z a capital one.
+/// Capitalises the first character if it is an ASCII letter.
 #[must_use]
 pub fn capitalised(text: &str) -> String {
     let mut text = text.to_owned();
@@ -42,7 +42,7 @@ pub fn capitalised(text: &str) -> String {
     text
 }
 
-/// Cuts a text to at most `most` characters, of which the last is `…`.
+/// Truncates `text` to at most `most` characters. A truncated text ends with `…`.
 #[must_use]
 pub fn shortened(text: &str, most: usize) -> String {
     if text.chars().count() <= most {

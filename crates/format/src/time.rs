@@ -1,13 +1,13 @@
-//! Moments and spans of time, from microseconds.
+//! Formats timestamps and durations that are given in microseconds.
 //!
 //! | for | use | 1.96 seconds |
 //! | --- | --- | --- |
-//! | a moment of the run | [`clock_s`], [`clock_ms`], [`clock_us`] | `00:01`, `00:01.960` |
-//! | what was measured | [`time_down`] | `1.96 s` |
-//! | what is set | [`time_exact`] | `1.96 s` |
-//! | what is left | [`time_up`] | `2 s` |
-//! | what grows while one looks | [`seconds_down`] | `1.9 s` |
-//! | what a sentence quotes | [`seconds_rounded`] | `2.0 s` |
+//! | a timestamp in the run | [`clock_s`], [`clock_ms`], [`clock_us`] | `00:01`, `00:01.960` |
+//! | a measurement | [`time_down`] | `1.96 s` |
+//! | a setting | [`time_exact`] | `1.96 s` |
+//! | a remaining time | [`time_up`] | `2 s` |
+//! | a running timer | [`seconds_down`] | `1.9 s` |
+//! | a duration in a sentence | [`seconds_rounded`] | `2.0 s` |
 
 use crate::count::{decimal_down, grouped, short_decimal_down};
 
@@ -17,7 +17,7 @@ const MINUTE: u64 = 60 * SECOND;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// `00:12`, and from an hour on `1:00:12`.
+/// Formats a timestamp to the second: `00:12`, or `1:00:12` from one hour on.
 #[must_use]
 pub fn clock_s(us: u64) -> String {
     let (hours, minutes, seconds) = (us / HOUR, us / MINUTE % 60, us / SECOND % 60);
@@ -28,19 +28,19 @@ pub fn clock_s(us: u64) -> String {
     }
 }
 
-/// `00:12.350`
+/// Formats a timestamp to the millisecond: `00:12.350`.
 #[must_use]
 pub fn clock_ms(us: u64) -> String {
     format!("{}.{:03}", clock_s(us), us / MS % 1000)
 }
 
-/// `00:12.350`, and apart from it the microseconds, `412`, which the page draws smaller.
+/// Formats a timestamp in two parts: `00:12.350`, and the remaining microseconds, `412`, which the page draws smaller.
 #[must_use]
 pub fn clock_us(us: u64) -> (String, String) {
     (clock_ms(us), format!("{:03}", us % MS))
 }
 
-/// About three digits: `840 µs`, `12.3 ms`, `2.85 s`.
+/// Formats a duration, rounded down to about three digits: `840 µs`, `12.3 ms`, `2.85 s`.
 #[must_use]
 pub fn time_down(us: u64) -> String {
     match us {
@@ -52,7 +52,7 @@ pub fn time_down(us: u64) -> String {
     }
 }
 
-/// A whole number of a large unit: `99 s`, `2 min`, `2 h`, `7 days`.
+/// Formats a duration, rounded up to whole seconds, minutes, hours or days: `99 s`, `2 min`, `2 h`, `7 days`.
 #[must_use]
 pub fn time_up(us: u64) -> String {
     let (size, unit) = match us.div_ceil(SECOND) {
@@ -64,8 +64,8 @@ pub fn time_up(us: u64) -> String {
     format!("{} {unit}", grouped(us.div_ceil(size)))
 }
 
-/// Without needless digits: `0.5 ms`, `250 ms`, `1.25 s`, `60 s`, `5 min`, `7 days`. From 10 ms on it is exact to the
-/// millisecond.
+/// Formats a duration without trailing zeros: `0.5 ms`, `250 ms`, `1.25 s`, `60 s`, `5 min`, `7 days`. From 10 ms on,
+/// it is exact only to the millisecond.
 #[must_use]
 pub fn time_exact(us: u64) -> String {
     let mut units = [(DAY, "days"), (HOUR, "h"), (MINUTE, "min")].into_iter();
@@ -79,7 +79,8 @@ pub fn time_exact(us: u64) -> String {
     }
 }
 
-/// Tenths of a second, so that it keeps its width while it changes: `0.0 s`, `1.2 s`. From 100 s on, whole seconds.
+/// Formats a duration, rounded down to tenths of a second so that a running timer keeps its width: `0.0 s`, `1.2 s`.
+/// From 100 s on, it shows whole seconds.
 #[must_use]
 pub fn seconds_down(us: u64) -> String {
     if us < 100 * SECOND {
@@ -89,7 +90,7 @@ pub fn seconds_down(us: u64) -> String {
     }
 }
 
-/// Tenths of a second: `8.6 s`, `120.0 s`.
+/// Formats a duration, rounded to the nearest tenth of a second: `8.6 s`, `120.0 s`.
 #[must_use]
 pub fn seconds_rounded(us: u64) -> String {
     decimal_down(us.saturating_add(50 * MS), SECOND, 1) + " s"

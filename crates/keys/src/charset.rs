@@ -6,9 +6,9 @@ pub enum Charset {
     /// UTF-8, and with it ASCII.
     #[default]
     Utf8,
-    /// UTF-16, low byte first. Windows PowerShell 5.1 writes it for `>`, and spreadsheets call it "Unicode text".
+    /// UTF-16, little-endian. Windows PowerShell 5.1 writes it for `>`, and spreadsheets call it "Unicode text".
     Utf16Le,
-    /// UTF-16, high byte first.
+    /// UTF-16, big-endian.
     Utf16Be,
 }
 

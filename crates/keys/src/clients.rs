@@ -6,7 +6,7 @@ use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement};
 use partitura_engine::client::producer::keyless::Keyless;
 use tiny_sort::stable::sort_by_key;
 
-/// The clients that put a key on the same partition.
+/// The clients that choose the same partition for a given key.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ClientPlacement {
     /// The partition; `None` if these clients do not derive a partition from the key.
@@ -72,11 +72,11 @@ pub fn places(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
 /// The keys that two clients put on different partitions.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct Disagreement {
-    /// The number of keys.
+    /// The number of keys on which the two clients disagree.
     pub keys: u64,
-    /// The rows and the weight of these keys.
+    /// The row count and total weight of the keys on which the clients disagree.
     pub tally: Tally,
-    /// The weight of these keys as a part of the weight of all keys, in thousandths, rounded down.
+    /// The disputed keys' share of the weight of all keys, in thousandths, rounded down.
     pub weight_permille: u32,
 }
 

@@ -18,7 +18,7 @@ const FIELDS: [&[u8]; 8] = [
     b"NO_HEADERS",
 ];
 
-/// A key with a schema id begins with these bytes, and so does a small whole number.
+/// The prefix of a key with a schema id, and also of a small binary integer.
 const BINARY_START: &[u8] = b"\0\0";
 
 /// The length of the longest prefix of a schema registry: a zero, the id, and the index of a Protobuf message.
@@ -59,7 +59,7 @@ fn has_fields(line: &[u8]) -> bool {
     FIELDS.iter().any(|name| line.starts_with(name))
 }
 
-/// Returns a line from its key on.
+/// Strips the metadata fields from a line, so that it starts at the key.
 fn without_fields(mut line: &[u8]) -> &[u8] {
     while has_fields(line) {
         let Some(tab) = line.iter().position(|byte| *byte == b'\t') else {

@@ -1,4 +1,4 @@
-//! The different items of a list.
+//! Removes duplicates from a list.
 
 use tiny_sort::stable::sort;
 

@@ -17,9 +17,9 @@ pub enum KeyEncoding {
     Hex,
     /// Base64, in the standard or the URL-safe alphabet, with or without `=` at the end.
     Base64,
-    /// A whole number as 4 bytes, high byte first: `IntegerSerializer`.
+    /// An integer as 4 big-endian bytes: `IntegerSerializer`.
     Int,
-    /// A whole number as 8 bytes, high byte first: `LongSerializer`.
+    /// An integer as 8 big-endian bytes: `LongSerializer`.
     Long,
     /// A UUID as 16 bytes, as most languages other than Java send it.
     Uuid,

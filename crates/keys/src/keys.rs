@@ -15,8 +15,8 @@ pub const ONE: Weight = 1_000_000;
 
 /// A number of rows and their total weight.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Tally {
-    /// The number of rows.
     pub rows: u64,
     /// The rows' total weight, in millionths.
     pub weight: Weight,
@@ -30,7 +30,7 @@ impl Tally {
     }
 }
 
-/// The number of a key in [`Keys`]. Keys are numbered from 0 in the order of their first rows.
+/// The index of a key in [`Keys`]. Keys are numbered from 0 in order of first appearance.
 pub type KeyAt = u32;
 
 /// Distinct keys with their tallies. The texts of all keys are in one string, and each key is hashed only once.
@@ -38,7 +38,7 @@ pub type KeyAt = u32;
 pub struct Keys {
     /// The encoding of the keys' texts.
     encoding: KeyEncoding,
-    /// The keys that came as bytes that are not text. Their texts have escapes.
+    /// The keys whose bytes are not text. These are stored with escapes.
     escaped: BTreeSet<KeyAt>,
     text: String,
     /// The end of each key in `text`.
@@ -48,7 +48,7 @@ pub struct Keys {
     rows: Vec<u64>,
     weights: Vec<Weight>,
     total: Tally,
-    /// The partitioner that places the keys. `None` is Java's.
+    /// The partitioner that maps the keys to partitions. `None` means the Java client's.
     partitioner: Option<ClientHash>,
     /// The empty key and its tally, while the partitioner treats it as no key. The key then counts with a weight of 0.
     empty_key: Option<(KeyAt, Tally)>,
@@ -109,7 +109,7 @@ impl Keys {
         self.encoding_of(at).bytes(self.key(at)).unwrap_or_default()
     }
 
-    /// Returns whether this key has these bytes.
+    /// Returns whether the key at index `at` has exactly the bytes `key`.
     pub(crate) fn is(&self, at: KeyAt, key: &[u8]) -> bool {
         if self.encoding == KeyEncoding::Text && self.escaped.is_empty() {
             return self.key(at).as_bytes() == key;
@@ -149,7 +149,8 @@ impl Keys {
         self.hashes.get(at as usize).copied().unwrap_or(0)
     }
 
-    /// The partitioner that places the keys: Java's (`BuiltInPartitioner.partitionForKey`), unless another was set.
+    /// The partitioner that maps the keys to partitions: Java's (`BuiltInPartitioner.partitionForKey`), unless another
+    /// was set.
     #[must_use]
     pub fn partitioner(&self) -> ClientHash {
         self.partitioner.unwrap_or(ClientHash::Java)
@@ -199,13 +200,12 @@ impl Keys {
         self.ids().find(|at| self.hash(*at) == hash && self.is(*at, key))
     }
 
-    /// The numbers of all keys, in the order of their first rows.
+    /// The indices of all keys, in order of first appearance.
     pub fn ids(&self) -> impl Iterator<Item = KeyAt> + use<> {
         0..self.ends.len() as KeyAt
     }
 
-    /// The heaviest keys, at most `most`, the heaviest first. Keys of equal weight are in the order of their first
-    /// rows.
+    /// Returns up to `most` keys with the largest weights, the heaviest first. Ties are in order of first appearance.
     #[must_use]
     pub fn top(&self, most: usize) -> Vec<KeyAt> {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.

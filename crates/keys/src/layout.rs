@@ -1,4 +1,4 @@
-//! The layout of a file of keys. All of it can be changed in the picker.
+//! The layout of a file of keys. The user can change every part of it in the picker.
 
 use crate::charset::Charset;
 use crate::key_encoding::KeyEncoding;
@@ -36,7 +36,7 @@ impl Format {
     }
 }
 
-/// The place of a field in a row.
+/// The location of a field in a row: a column or a JSON path.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Field {
     /// The number of a column, or of a field in a pattern, from 0. In a list, column 0 is the whole line.
@@ -59,17 +59,17 @@ pub struct KeyForm {
     pub encoding: KeyEncoding,
 }
 
-/// The sign in front of the decimals of a number.
+/// The decimal separator of a number.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum DecimalMark {
-    /// `1,234.5`
+    /// A decimal point, as in `1,234.5`.
     #[default]
     Point,
-    /// `1.234,5`
+    /// A decimal comma, as in `1.234,5`.
     Comma,
 }
 
-/// The layout of a file of keys: its format, and the place of each field.
+/// The layout of a file of keys: its format, and the location of each field.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Layout {
     /// The character encoding.
@@ -78,18 +78,18 @@ pub struct Layout {
     pub format: Format,
     /// Whether the first row has the names of the columns. Ignored for JSON.
     pub has_header: bool,
-    /// The place of the key.
+    /// The field that holds the key.
     pub key: Field,
     /// How the key is written.
     pub key_form: KeyForm,
-    /// The place of a row's weight. Without it, each row counts 1.
+    /// The field that holds a row's weight. Without it, each row has weight 1.
     pub weight: Option<Field>,
     /// The decimal mark of the weights.
     pub decimal_mark: DecimalMark,
-    /// The place of the timestamp. Without it, there is no rate.
+    /// The field that holds the timestamp. Without it, no record rate can be computed.
     pub timestamp: Option<Field>,
-    /// The place of the record's partition. Without it, [`placed`](fn@crate::placed) cannot find out which client wrote
-    /// the keys.
+    /// The field that holds the record's partition. Without it, [`placed`](fn@crate::placed) cannot find out which
+    /// client wrote the keys.
     pub partition: Option<Field>,
 }
 

@@ -1,6 +1,6 @@
-//! The keys that change their partition when a topic gets another number of partitions.
+//! The keys that move to another partition when a topic's partition count changes.
 //!
-//! Existing records stay in their partitions; only new records go to the new place. So a key that moves has its older
+//! Existing records stay in their partitions; only new records go to the new one. So a key that moves has its older
 //! records in one partition and its newer records in another. A consumer may read the newer ones first, so the key
 //! loses its order across the change.
 
@@ -8,12 +8,12 @@ use crate::keys::{KeyAt, Keys, Tally};
 
 /// A key that changes its partition.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Move {
-    /// The key.
     pub key: KeyAt,
-    /// The partition of its existing records.
+    /// The partition of the key's existing records.
     pub from: u32,
-    /// The partition of its new records.
+    /// The partition of the key's new records.
     pub to: u32,
 }
 
@@ -26,11 +26,11 @@ pub struct Moved {
     pub to: u32,
     /// The number of keys that move. They lose their order across the change.
     pub keys: u64,
-    /// The rows and the weight of these keys.
+    /// The row count and total weight of the keys that move.
     pub tally: Tally,
-    /// The number of these keys that move to an old partition.
+    /// The number of keys that move to a partition that existed before the change.
     pub into_old: u64,
-    /// The weight of these keys as a part of the weight of all keys, in thousandths, rounded down.
+    /// The moved keys' share of the weight of all keys, in thousandths, rounded down.
     pub weight_permille: u32,
     /// The part of the keys that a uniform hash would move, in thousandths: 1 − min(N, M) ÷ lcm(N, M).
     ///

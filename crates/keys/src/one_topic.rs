@@ -7,10 +7,11 @@ use tiny_sort::stable::sort_by_key;
 
 /// Clients that put each key on the same partition with their default settings.
 #[derive(Clone, Debug, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Circle {
-    /// The rule of these clients. If several rules agree with this number of partitions, the first client's rule.
+    /// The key hash that the clients share. If different hashes agree at this partition count, this is the first
+    /// client's.
     pub hash: KeyHash,
-    /// The clients.
     pub clients: Vec<Client>,
 }
 
@@ -19,11 +20,11 @@ pub struct Circle {
 pub struct Cure {
     /// The setting; `None` for clients without one, whose application has to choose the partition itself.
     pub setting: Option<&'static str>,
-    /// The clients that need it.
+    /// The clients that need this remedy to agree with Java's client.
     pub clients: Vec<Client>,
 }
 
-/// The clients that can write to one topic together.
+/// The clients that can write to one topic and agree on the partition of each key.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct OneTopic {
     /// The number of partitions.
@@ -64,7 +65,7 @@ pub fn one_topic(partitions: u32) -> OneTopic {
             }
         }
     }
-    // Java's circle stays first, and the others are sorted by size. Clients without a setting come last.
+    // The group of Java's client stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.circles.get_mut(1..).unwrap_or_default();
     sort_by_key(others, |circle| usize::MAX - circle.clients.len());
     sort_by_key(&mut answer.cures, |cure| {

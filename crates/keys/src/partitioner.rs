@@ -8,7 +8,7 @@ use partitura_format::counted;
 /// The partitioner for the what-if metrics of a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Partitioner {
-    /// The partitioner's rule for keys.
+    /// The partitioner's hash function for keys.
     pub hash: ClientHash,
     /// Why this partitioner is used.
     pub source: PartitionerSource,
@@ -17,11 +17,11 @@ pub struct Partitioner {
 /// The reason why a partitioner is used.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PartitionerSource {
-    /// The user chose it.
+    /// The user chose the partitioner.
     Chosen,
     /// The partitioner explains the partitions in the file.
     Recognised,
-    /// The file does not show which partitioner wrote it.
+    /// The file does not show which partitioner wrote it, so one is assumed.
     Assumed,
 }
 

@@ -9,20 +9,17 @@ use std::fmt::{self, Write as _};
 
 /// The kind of a field in a pattern.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub enum FieldKind {
-    /// The key.
     Key,
     /// The value, which can be any text and may contain line ends.
     Value,
     /// The value, which is a JSON object or list. So the separator in front of it may also occur in the key.
     JsonValue,
-    /// The partition.
     Partition,
-    /// The offset.
     Offset,
     /// The timestamp: a number, or `CreateTime:` and a number, as the console consumer writes it.
     Timestamp,
-    /// The topic.
     Topic,
     /// The headers: `name:value`, separated by commas, or `NO_HEADERS`.
     Headers,
@@ -89,9 +86,10 @@ struct Part {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Pattern {
     parts: Vec<Part>,
-    /// The fixed text behind the last field, on the same line.
+    /// The literal text after the last field, on the same line.
     after: String,
-    /// The text that ends a record: a line end with the fixed text behind it, or another text if there is no line end.
+    /// The record terminator: a line end with the literal text that follows it, or another text if there is no line
+    /// end.
     end: String,
 }
 
@@ -167,7 +165,7 @@ impl Pattern {
         self.after.is_empty() && self.fields().last().is_some_and(FieldKind::is_value)
     }
 
-    /// Cuts a record into its fields; `None` if it does not fit.
+    /// Splits a record into its fields. `None` if the record does not match the pattern.
     pub(crate) fn cut<'a>(&self, record: &'a [u8]) -> Option<Cells<'a>> {
         // A pattern that was guessed from a long line can have more fields than any record may.
         if self.parts.len() > MAX_FIELDS {
@@ -175,7 +173,7 @@ impl Pattern {
         }
         let mut cells: Cells<'a> = [&[]; MAX_FIELDS];
         let mut rest = record.strip_suffix(self.after.as_bytes())?;
-        // One field takes the text that the others leave: the value, or else the key.
+        // One field is greedy and takes all the text that the others leave: the value, or else the key.
         let (open, last) = (self.open_field(), self.parts.len() - 1);
         for (index, part) in self.parts.iter().enumerate() {
             rest = rest.strip_prefix(part.before.as_bytes())?;
@@ -193,8 +191,9 @@ impl Pattern {
         self.parts.iter().zip(&cells).all(fits).then_some(cells)
     }
 
-    /// Returns the end of the field that takes the text that the others leave. `rest` begins with this field. The
-    /// fields behind it are found from the end of the record, unless it is JSON, whose end can be found directly.
+    /// Returns the end of the greedy field, which takes all the text that the others leave. `rest` begins with this
+    /// field. The later fields are matched from the end of the record, unless the greedy field is JSON, whose end can
+    /// be found directly.
     fn end_of_open(&self, index: usize, rest: &[u8]) -> Option<usize> {
         let behind = &self.parts[index + 1..];
         let is_json = self.parts[index].what == FieldKind::JsonValue;
@@ -290,7 +289,7 @@ fn write_text(out: &mut fmt::Formatter<'_>, text: &str) -> fmt::Result {
     Ok(())
 }
 
-/// All places of `text` in `bytes`, in ascending order.
+/// Returns the offsets of all occurrences of `text` in `bytes`, in ascending order.
 fn find_all<'a>(bytes: &'a [u8], text: &'a [u8]) -> impl Iterator<Item = usize> + 'a {
     let first = text.first().copied().unwrap_or(0);
     memchr_iter(first, bytes).filter(move |at| bytes[*at..].starts_with(text))
@@ -308,7 +307,7 @@ fn find_last(bytes: &[u8], text: &[u8]) -> Option<usize> {
     memrchr_iter(first, bytes).find(|at| bytes[*at..].starts_with(text))
 }
 
-/// Returns the length of the whole number at the start.
+/// Returns the length of the integer at the start of `rest`.
 fn number(rest: &[u8]) -> usize {
     let sign = usize::from(rest.first() == Some(&b'-'));
     sign + rest[sign..].iter().take_while(|byte| byte.is_ascii_digit()).count()
@@ -338,7 +337,7 @@ pub(crate) const NO_TIMESTAMP: &[u8] = b"NO_TIMESTAMP";
 /// The console consumer's text for a record without headers.
 pub(crate) const NO_HEADERS: &[u8] = b"NO_HEADERS";
 
-/// Returns the length of the headers at the start, with `next` behind them.
+/// Returns the length of the headers at the start of `rest`. The separator `next` must follow them.
 fn headers(rest: &[u8], next: &[u8]) -> Option<usize> {
     if rest.strip_prefix(NO_HEADERS).is_some_and(|rest| rest.starts_with(next)) {
         return Some(NO_HEADERS.len());
@@ -361,7 +360,7 @@ fn headers(rest: &[u8], next: &[u8]) -> Option<usize> {
     }
 }
 
-/// Returns whether the text begins with another header, with more fields behind it than the value.
+/// Returns whether `rest` begins with another header, and more fields than just the value follow that header.
 fn begins_with_header(rest: &[u8]) -> bool {
     let name = rest.iter().take_while(|byte| !b":,{[\"".contains(byte)).count();
     let comma = memchr(b',', rest).unwrap_or(rest.len());

@@ -1,4 +1,4 @@
-//! Finds out which client's rule put the records of a file into their partitions.
+//! Infers which client's partitioner assigned the records of a file to their partitions.
 
 use crate::distinct::distinct;
 use crate::keys::{KeyAt, Keys};
@@ -7,38 +7,38 @@ use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 use tiny_sort::stable::sort_by_key;
 
-/// The client rule that the partitions in a file show.
+/// The partitioner and partition count inferred from the keys and partitions in a file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Placed {
     /// The number of partitions that the topic seems to have.
     pub partitions: u32,
     /// The number of keys that were compared, from the start of the file.
     pub keys: usize,
-    /// The rule, or the reason why it is unknown.
+    /// The inferred partitioner, or the reason why it is unknown.
     pub by: PlacedBy,
 }
 
-/// The origin of the keys' partitions.
+/// The partitioner that explains the partitions of a file's keys, or the reason why none was identified.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum PlacedBy {
-    /// A client with this rule. The number counts the keys that are in another partition.
+    /// One client with this partitioner. The number counts the keys that do not match it.
     Client(ClientHash, usize),
-    /// Two clients with different rules.
+    /// Two clients with different partitioners.
     TwoClients(ClientHash, ClientHash),
-    /// A client with this rule, before and after partitions were added. The number is the old number of partitions.
+    /// One client with this partitioner, before and after partitions were added. The number is the old partition count.
     BeforeAndAfter(ClientHash, u32),
-    /// There are too few keys: these rules, and perhaps others, put the keys into the same partitions.
+    /// There are too few keys to decide: all these partitioners, and perhaps others, give the same partitions.
     TooFew(Vec<ClientHash>),
-    /// All keys are in partition 0, and no rule explains that with more than one partition.
+    /// All keys are in partition 0, and no partitioner explains that with more than one partition.
     OnlyPartitionZero,
     /// No record has a key.
     NoKeys,
-    /// No known rule fits.
+    /// No known partitioner matches.
     Unknown,
 }
 
 impl Placed {
-    /// The client's rule, if it is certain.
+    /// The partitioner, if exactly one was identified.
     #[must_use]
     pub fn client(&self) -> Option<ClientHash> {
         match self.by {
@@ -97,11 +97,11 @@ const USUAL: [u32; 20] = [
     3, 4, 6, 8, 9, 10, 12, 15, 16, 18, 20, 24, 30, 32, 36, 48, 50, 60, 64, 100,
 ];
 
-/// The bytes of a key, and the partitions in which it was.
+/// The bytes of a key, and the partitions in which it was seen.
 type Seen<'a> = (Cow<'a, [u8]>, Vec<u32>);
 
-/// Finds the client rule that fits the partitions of the keys; `None` if the file has no partitions. `asked` is the
-/// number of partitions that the user has entered. It is ignored if the file has a higher partition.
+/// Infers the partitioner that matches the partitions of the keys; `None` if the file has no partitions. `asked` is the
+/// partition count that the user entered. It is ignored if the file has a higher partition.
 #[must_use]
 pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option<Placed> {
     let highest = places.highest()?;
@@ -115,7 +115,7 @@ pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option
     let numbers = numbers(highest, asked);
     let (partitions, by) = match who(&seen, &numbers) {
         _ if seen.is_empty() => (numbers[0], PlacedBy::NoKeys),
-        // With one partition every rule fits, which says nothing about the producer.
+        // With one partition every partitioner matches, which says nothing about the producer.
         (1, _) => (numbers[0], PlacedBy::OnlyPartitionZero),
         found => found,
     };
@@ -126,7 +126,8 @@ pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option
     })
 }
 
-/// Returns whether a client puts these keys into these partitions, and this is not by chance.
+/// Returns whether some client's partitioner maps each key to the partition it is paired with, and the match is
+/// unlikely to be chance.
 pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
     let mut pairs = distinct(pairs.iter().copied());
     pairs.truncate(MAX_COMPARED);
@@ -149,7 +150,7 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
     })
 }
 
-/// The possible numbers of partitions of the topic, the most likely first.
+/// Returns the candidates for the topic's partition count, the most likely first.
 fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
     let least = highest.saturating_add(1);
     let first = asked.filter(|asked| *asked >= least);
@@ -159,7 +160,7 @@ fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
     numbers
 }
 
-/// All client rules. Those that are the default of some client come first.
+/// Returns all partitioners, starting with those that are the default of some client.
 fn clients() -> Vec<ClientHash> {
     let mut clients = ClientHash::ALL.to_vec();
     sort_by_key(&mut clients, |client| client.default_of().is_empty());
@@ -174,7 +175,7 @@ fn who(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
             .partition(key, n)
             .is_none_or(|partition| *partitions == [partition])
     };
-    // If several rules fit the same number of keys, the first one counts.
+    // If several partitioners match the same number of keys, the first one wins.
     let (mut best, mut best_fits, mut tried) = (None, 0, 0);
     for n in numbers {
         tried += 1;
@@ -207,13 +208,14 @@ fn who(seen: &[Seen<'_>], numbers: &[u32]) -> (u32, PlacedBy) {
     }
 }
 
-/// Returns whether this number of keys cannot match by chance, with `n` partitions and after `tried` attempts.
+/// Returns whether `keys` matching keys are too many to be chance (1 in 100 at most), given `n` partitions and `tried`
+/// attempts.
 fn is_no_chance(n: u32, keys: usize, tried: usize) -> bool {
     let ways = u64::from(n).saturating_pow(keys.try_into().unwrap_or(u32::MAX));
     ways / 100 >= tried as u64
 }
 
-/// Finds two rules that together explain all partitions of all keys: two clients, or one client before and after
+/// Finds two mappings that together explain all partitions of all keys: two clients, or one client before and after
 /// partitions were added.
 fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Option<(u32, PlacedBy)> {
     let places = |client: ClientHash, n: u32| -> Vec<Option<u32>> {
@@ -231,7 +233,7 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
             by_one += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *one));
             by_other += usize::from(one != other && partitions.iter().any(|partition| Some(*partition) == *other));
         }
-        // Each rule must explain some keys that the other does not. Otherwise a few keys could match by chance.
+        // Each mapping must explain some keys that the other does not. Otherwise a few keys could match by chance.
         by_one.min(by_other) * 20 >= seen.len().max(20)
     };
     for n in numbers

@@ -1,4 +1,4 @@
-//! The partitions in which the records of a file were: those of each key, and the load of each partition.
+//! The partitions that a file reports for its records: the partitions of each key, and the load of each partition.
 
 use crate::import::MAX_DISTINCT_KEYS;
 use crate::keys::{KeyAt, Keys, Weight};
@@ -6,11 +6,11 @@ use crate::shares::{PartitionShare, Shares};
 use partitura_format::{counted, percent_exact};
 use std::collections::BTreeSet;
 
-/// The number of partitions kept per key. Two of them show that the key has moved. A third shows that two client rules
-/// cannot explain it.
+/// The number of partitions kept per key. Two show that the key has moved. A third shows that two partitioners cannot
+/// explain it.
 const KEPT: usize = 3;
 
-/// Marks an unused place.
+/// Marks an unused slot.
 const NONE: u32 = u32::MAX;
 
 /// The largest number of partitions. A higher number in a file is not taken for a partition.
@@ -19,9 +19,10 @@ pub const MAX_PARTITIONS: u32 = 10_000;
 /// The partitions that the rows of a file name.
 #[derive(Clone, Debug, Default)]
 pub struct KeyPartitions {
-    /// The first partitions of each key, indexed by the number of the key.
+    /// The first partitions in which each key was seen, indexed by key.
     seen: Vec<[u32; KEPT]>,
-    /// The further partitions of keys, so that a partition counts each key once. Its size is limited.
+    /// The partitions of a key that do not fit in `seen`, kept so that a partition counts each key once. The size is
+    /// bounded.
     further: BTreeSet<(KeyAt, u32)>,
     /// The keys and rows of each partition, up to the highest one.
     loads: Vec<PartitionShare>,
@@ -40,7 +41,7 @@ impl KeyPartitions {
         (self.loads.len() as u32).checked_sub(1)
     }
 
-    /// The first partitions of a key, at most three.
+    /// Returns the first partitions in which `key` was seen, at most three.
     pub fn of(&self, key: KeyAt) -> impl Iterator<Item = u32> + '_ {
         let seen = self.seen.get(key as usize).into_iter().flatten().copied();
         seen.take_while(|partition| *partition != NONE)
@@ -52,8 +53,8 @@ impl KeyPartitions {
         self.seen.iter().filter(|seen| seen[1] != NONE).count() as u64
     }
 
-    /// The load that the file shows, with the rows that have no key; `None` if no row has a partition. Empty partitions
-    /// are added up to `partitions`.
+    /// Returns the partition load that the file shows, including rows without a key; `None` if no row has a partition.
+    /// The list is padded with empty partitions up to `partitions`.
     #[must_use]
     pub fn shares(&self, keys: &Keys, partitions: u32) -> Option<Shares> {
         let mut loads = self.loads.clone();

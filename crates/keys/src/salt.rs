@@ -8,7 +8,7 @@ use crate::skew::Skew;
 pub enum SaltWhich {
     /// All keys. This hashes each shard of each key.
     All,
-    /// This number of the heaviest keys.
+    /// Only the N heaviest keys.
     Top(usize),
 }
 
@@ -26,7 +26,8 @@ pub struct Salted {
     pub before: Skew,
     /// The skew of the partitions with the salt.
     pub after: Skew,
-    /// The share of the heaviest key or shard after salting, in thousandths. Its partition cannot have less.
+    /// The share of the heaviest key or shard after salting, in thousandths. This is a lower bound for the share of its
+    /// partition.
     pub heaviest_permille: u32,
 }
 

@@ -16,8 +16,8 @@ pub struct PartitionShare {
 
 /// The key with the largest weight.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Hottest {
-    /// The key.
     pub key: KeyAt,
     /// The key's part of the weight of all keys, in thousandths, rounded down.
     pub permille: u32,

@@ -1,4 +1,4 @@
-//! Measures for an uneven load.
+//! Metrics for the skew of a load.
 
 use crate::keys::Weight;
 use tiny_sort::stable::sort;

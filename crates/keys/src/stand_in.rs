@@ -26,7 +26,7 @@ const MAX_START: usize = 40;
 /// Finds an unused name with the hash of `key`. It begins with the readable characters of `text`; the last eight
 /// characters give it the hash.
 pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -> String {
-    // A key with a schema in front differs from others only in the payload.
+    // Keys with an embedded schema differ only in the payload.
     let telling = text.split_once("\"payload\":").map_or(text, |(_, payload)| payload);
     let is_plain = |char: &char| char.is_ascii_alphanumeric() || matches!(char, '-' | '_' | '.' | ':');
     let mut start: String = telling.chars().filter(is_plain).take(MAX_START).collect();
@@ -43,7 +43,7 @@ pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -
         let is_plain = last.iter().all(u8::is_ascii_alphanumeric);
         is_plain.then(|| [start.as_bytes(), &group, &last].concat())
     };
-    // One of 300 numbers leads to letters and digits only.
+    // About one number in 300 gives a name of only letters and digits.
     let mut names = (0..).filter_map(named).filter_map(|name| String::from_utf8(name).ok());
     names.find(|name| is_free(name)).unwrap_or_default()
 }

@@ -6,7 +6,7 @@ use crate::stand_in::stand_in;
 use partitura_engine::setup::{MAX_KEY_BYTES, MAX_KEYS};
 use std::collections::BTreeSet;
 
-/// The keys of a run, with whole weights.
+/// The keys for a simulated run, with integer weights.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Workload {
     /// The keys, the heaviest first. A key that a scenario cannot contain has a substitute name.
@@ -19,9 +19,9 @@ pub struct Workload {
     /// Whether the weights have exactly the proportions of the file. Otherwise they are scaled so that the heaviest key
     /// has the largest possible weight. The others are rounded down, but are at least 1.
     pub exact: bool,
-    /// The rows of these keys in the file, and their weight.
+    /// The row count and total weight, in the file, of the keys in this workload.
     pub covered: Tally,
-    /// The keys' weight as a part of the weight of all keys, in thousandths, rounded down.
+    /// The included keys' share of the weight of all keys, in thousandths, rounded down.
     pub covered_permille: u32,
     /// The keys and rows that are not included.
     pub left_out: LeftOut,
@@ -33,9 +33,9 @@ pub struct Workload {
 /// The keys that are not in the workload, by reason, and the rows without a key.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct LeftOut {
-    /// Keys that are too light for the limited list.
+    /// The number of keys dropped because only the heaviest fit in the workload.
     pub lighter: u64,
-    /// Keys with a weight of 0.
+    /// The number of keys with a weight of 0.
     pub weightless: u64,
     /// Rows without a key.
     pub without_key: Tally,
@@ -56,7 +56,7 @@ impl Workload {
     }
 }
 
-/// Creates a workload of the heaviest keys: at most `most`, and at most the limit of a scenario.
+/// Creates a workload from the `most` heaviest keys, capped at the number of keys that a scenario can hold.
 #[must_use]
 pub fn workload(import: &Import, most: usize) -> Workload {
     let keys = &import.keys;

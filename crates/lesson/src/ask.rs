@@ -1,4 +1,4 @@
-//! A question that a step asks before its clip is played. The run decides which answer is right.
+//! A quiz question that a lesson step asks before its clip plays. The run decides which answer is right.
 
 use crate::checkpoint::Checkpoint;
 use crate::file::error::FilePosition;
@@ -10,14 +10,13 @@ use crate::text::Text;
 use partitura_engine::sim::World;
 use partitura_format::grouped_ascii;
 
-/// A question with its possible answers.
+/// A quiz question of a lesson step, with its possible answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Ask {
-    /// The question.
     pub question: Text,
     /// A hint with the knowledge that the answer needs.
     pub hint: Option<Text>,
-    /// The possible answers.
     pub answers: Answers,
     /// Position of the question in the file.
     pub place: FilePosition,
@@ -39,7 +38,7 @@ pub struct Choice {
     pub answer: Text,
     /// Conditions that must all hold at the end of the clip for the choice to be right.
     pub when: Vec<Checkpoint>,
-    /// Explanation why the choice is right or wrong.
+    /// The explanation of why the choice is right or wrong.
     pub why: Text,
 }
 
@@ -140,8 +139,8 @@ impl Ask {
         })
     }
 
-    /// Current values of all measures that the answers depend on. The values at the start of the clip are the base for
-    /// `since`.
+    /// Returns the current values of all measures that the answers depend on. The values at the start of the clip are
+    /// the baseline for `since`.
     #[must_use]
     pub fn counts(&self, world: &World) -> Vec<u64> {
         match &self.answers {
@@ -189,7 +188,7 @@ impl Ask {
 }
 
 impl Number {
-    /// A number as an answer: `1 050 records`.
+    /// Formats a number with the question's unit: `1 050 records`.
     #[must_use]
     pub fn with_unit(&self, n: u64) -> String {
         let mut text = grouped_ascii(n);
@@ -221,7 +220,7 @@ impl Choice {
     }
 }
 
-/// Reads the checkpoints in `when`. `purpose` completes "what makes this".
+/// Reads the checkpoints in `when`. `purpose` completes the error message "when must say what makes this".
 pub(crate) fn read_when(
     table: &Table,
     purpose: &str,

@@ -1,4 +1,4 @@
-//! What a lesson rests on: the run itself, a measurement, or an assumption.
+//! The evidence behind a lesson: the simulation itself, a measurement, or an assumption.
 
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::Table;
@@ -6,23 +6,23 @@ use crate::glossary::Glossary;
 use crate::text::Text;
 use std::fmt;
 
-/// One line of `rests_on` in a lesson's file.
+/// One claim of a lesson with its evidence, from `rests_on` in the lesson's file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Basis {
-    /// How we know it.
+    /// The kind of evidence for the claim.
     pub evidence: Evidence,
-    /// The part of the lesson that is known in this way.
+    /// The claim that the evidence supports.
     pub text: Text,
 }
 
-/// How a part of a lesson is known.
+/// The kind of evidence for a claim in a lesson.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Evidence {
-    /// The part follows from the simulated protocol.
+    /// The claim follows from the simulated protocol.
     Played,
-    /// The real software did it. The text names the software and its version: `Kafka 4.4.0`.
+    /// The claim was measured on the real software, whose name and version are given: `Kafka 4.4.0`.
     MeasuredOn(String),
-    /// The part is put into the run, and is no result of it.
+    /// The claim is an input to the run, not a result of it.
     Assumed,
 }
 

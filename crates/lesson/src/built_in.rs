@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 // `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
-/// Scenarios that were already parsed. Parsing is slow compared with everything else that a page does with a file, and
+/// A cache of the parsed scenarios. Parsing is slow compared with everything else that a page does with a file, and
 /// pages need the same scenario many times.
 static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];
 
@@ -17,7 +17,7 @@ fn place_of(id: &str) -> Option<usize> {
     BUILT_IN.iter().position(|(known, _)| *known == id)
 }
 
-/// The question of a built-in scenario, or its title if it has no question.
+/// Returns the question of a built-in scenario, or its title if it has no question. `None` for an unknown id.
 #[must_use]
 pub fn question_of(id: &str) -> Option<&'static str> {
     place_of(id).map(|index| QUESTIONS[index])
@@ -62,7 +62,7 @@ impl Scenario {
     /// Time to read the steps, watch the clips and answer the questions, in whole minutes.
     #[must_use]
     pub fn minutes(&self) -> u64 {
-        /// Reading time per word: 200 words a minute, with pauses to think.
+        /// The reading time per word: 200 words a minute, with pauses to think.
         const WORD_MS: u64 = 350;
         const QUESTION_MS: u64 = 15_000;
         let words = |texts: &[Text]| -> u64 {

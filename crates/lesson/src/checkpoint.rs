@@ -16,7 +16,7 @@ pub(crate) const NEEDS_BOUNDS: &str = "a checkpoint has either equals, or at_lea
 pub struct Checkpoint {
     /// The measure that is compared.
     pub observe: &'static Measure,
-    /// The topic and the group to measure: those that it names, or else those of its step.
+    /// The topic and the group to measure: those that the checkpoint names, or else those of its step.
     pub selection: Selection,
     /// Partition to measure, if the measure is per partition.
     pub partition: Option<u16>,
@@ -129,8 +129,8 @@ impl Checkpoint {
             .read(world.focus(&self.selection), self.partition, self.key.as_deref())
     }
 
-    /// Returns whether the measure names a broker or a consumer, and there is none now. Its value is 0 then, which can
-    /// also be the id of a broker.
+    /// Returns whether the measure identifies a broker or a consumer, and there is currently none. Its value is then 0,
+    /// which could also be a broker id.
     #[must_use]
     pub fn is_vacant(&self, world: &World) -> bool {
         let mut readings = Readings::new(world.focus(&self.selection));

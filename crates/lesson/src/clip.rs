@@ -1,4 +1,4 @@
-//! The clip that a step plays, and its viewing time.
+//! Timing of a step's clip, the stretch of the run that the step plays.
 
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
@@ -8,11 +8,12 @@ use std::ops::Range;
 
 /// Minimum viewing time before and after a step's event, in microseconds of wall time.
 pub const MIN_VIEWING_US: u64 = 1_000_000;
-/// Viewing time of a part that is played fast, in microseconds of wall time. It is long enough to watch a timeout.
+/// The viewing time of a fast-forwarded part of a clip, in microseconds of wall-clock time. It is long enough to watch
+/// a timeout.
 const FAST_VIEWING_US: u64 = 2_500_000;
 
 impl Step {
-    /// End of the clip.
+    /// The virtual time at which the step's clip ends.
     #[must_use]
     pub fn until_us(&self) -> Micros {
         self.at_us + self.run_us.unwrap_or(0)
@@ -30,8 +31,8 @@ impl Step {
         self.skips.iter().find(|skip| skip.start >= now)
     }
 
-    /// The speed of the clip at `now`, if that moment is in a part that is played fast. Such a part takes 2.5 seconds,
-    /// or less if `speed`, the speed of the rest of the clip, is high enough for that.
+    /// Returns the playback speed if `now` is in a fast-forwarded part of the clip. Such a part takes 2.5 seconds, or
+    /// less if the clip's normal `speed` is already higher.
     #[must_use]
     pub fn fast_speed_at(&self, now: Micros, speed: Speed) -> Option<Speed> {
         let Speed::Permille(permille) = speed else { return None };
@@ -70,7 +71,7 @@ impl Step {
     }
 }
 
-/// The speed of a part that is played fast, in thousandths of real time. It is never below that of its clip.
+/// Returns the speed of a fast-forwarded part, in thousandths of real time. It is never below the speed of the clip.
 fn fast_permille(part: &Range<Micros>, clip_permille: u32) -> u32 {
     let permille = (part.end - part.start) / (FAST_VIEWING_US / 1000);
     u32::try_from(permille).unwrap_or(u32::MAX).max(clip_permille)

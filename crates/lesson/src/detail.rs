@@ -25,7 +25,7 @@ macro_rules! details {
                 [$($name),*][self as usize]
             }
 
-            /// What it adds to the picture, as a sentence.
+            /// A sentence that describes what the detail adds to the picture.
             #[must_use]
             pub fn meaning(self) -> &'static str {
                 [$($meaning),*][self as usize]
@@ -85,7 +85,7 @@ pub struct Details(u32);
 impl Details {
     /// The empty set.
     pub const NONE: Self = Self(0);
-    /// What a lesson draws until one of its steps has `draw`: the signs of the most common symptoms.
+    /// The details that a lesson draws until one of its steps has `draw`. They show the most common symptoms.
     pub const USUAL: Self = Self::NONE.with(Detail::Lag).with(Detail::Sync).with(Detail::Load);
 
     /// Whether the set has that detail.
@@ -94,7 +94,7 @@ impl Details {
         self.0 & 1 << detail as u32 != 0
     }
 
-    /// The set with that detail, too.
+    /// Returns the set with `detail` added.
     #[must_use]
     pub const fn with(self, detail: Detail) -> Self {
         Self(self.0 | 1 << detail as u32)

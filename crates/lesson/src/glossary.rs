@@ -9,7 +9,7 @@ use partitura_engine::setup::{decimal, did_you_mean};
 /// Terms in lower case, with their explanations.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Glossary {
-    /// A list, because it is short enough for a linear search.
+    /// The terms with their explanations. The list is short enough for a linear search.
     terms: Vec<(String, Text)>,
 }
 
@@ -68,8 +68,8 @@ impl Glossary {
         found.map(|(_, text)| text)
     }
 
-    /// The built-in lesson and its step, counted from 1, that shows a built-in term. From
-    /// `scenarios/glossary-moments.toml`.
+    /// Returns the id of the built-in lesson that demonstrates a term, and the step number from 1, as listed in
+    /// `scenarios/glossary-moments.toml`. `None` if the term is not listed.
     #[must_use]
     pub fn moment_of(term: &str) -> Option<(&'static str, usize)> {
         let mut lines = MOMENTS
@@ -119,7 +119,8 @@ impl Glossary {
         self
     }
 
-    /// Reads one paragraph that the code has. With a mistake in its marks, it is plain text.
+    /// Parses a paragraph that comes from the source code rather than a file. Falls back to plain text if its markup is
+    /// invalid.
     #[must_use]
     pub fn text(&self, source: &str) -> Text {
         Text::parse(source, &|term| self.check(term)).unwrap_or_else(|_| Text(vec![Span::Text(source.to_owned())]))
@@ -155,7 +156,7 @@ impl Glossary {
     }
 }
 
-/// Returns the term that an explanation names, if it says nothing else.
+/// Returns the term that an explanation refers to, if the explanation consists of only that reference.
 fn synonym_of(explanation: &Text) -> Option<&str> {
     match explanation.0.as_slice() {
         [Span::Term { term, .. }] => Some(term),

@@ -7,7 +7,7 @@ use crate::file::reader::Table;
 use crate::target::Known;
 use partitura_engine::sim::World;
 
-/// A measure with a name.
+/// The main number of a lesson step: a measure with a display name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Metric {
     /// Name of the metric, such as `Processed twice`.
@@ -41,8 +41,8 @@ impl Metric {
         })
     }
 
-    /// Current value. `before` is the [value](Checkpoint::observe) at the start of the clip. Returns `None` without it
-    /// if the metric counts from there.
+    /// Returns the current value of the metric. `before` is the [value](Checkpoint::observe) at the start of the clip.
+    /// `None` if the metric counts from that start and `before` is missing.
     #[must_use]
     pub fn value(&self, before: Option<u64>, world: &World) -> Option<u64> {
         let now = self.observe.observe(world);

@@ -3,23 +3,24 @@
 // `MOVED`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/moved.rs"));
 
-/// A lesson that is gone.
+/// A former lesson whose steps have moved into other lessons.
 #[derive(Debug, PartialEq, Eq)]
 pub struct MovedLesson {
     /// The lesson's name in old links.
     pub id: &'static str,
-    /// For each of its steps, the lesson and the step that took its place. Steps count from 1. It is never empty.
+    /// The lesson id and step number (from 1) that replaced each step of the old lesson. Never empty.
     pub steps: &'static [(&'static str, usize)],
 }
 
 impl MovedLesson {
-    /// The lessons that have become a part of the one with that id.
+    /// Returns the former lessons that were merged into the lesson `id`.
     pub fn merged_into(id: &str) -> impl Iterator<Item = &'static Self> {
         let leads_there = move |moved: &&Self| moved.steps.iter().any(|(lesson, _)| *lesson == id);
         MOVED.iter().filter(leads_there)
     }
 
-    /// What took the place of its step with that number, from 1. `None` if it had no such step.
+    /// Returns the lesson id and step number that replaced `step` (from 1), or `None` if the old lesson had no such
+    /// step.
     #[must_use]
     pub fn successor(&self, step: usize) -> Option<(&'static str, usize)> {
         self.steps.get(step.checked_sub(1)?).copied()

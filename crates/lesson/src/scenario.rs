@@ -19,7 +19,7 @@ pub struct Scenario {
     pub question: Option<String>,
     /// Three sentences to remember, or none.
     pub remember: Vec<Text>,
-    /// What is played, what was measured, and what is assumed.
+    /// The evidence for the lesson's claims: simulated, measured or assumed.
     pub rests_on: Vec<Basis>,
     /// Initial setup of the run.
     pub setup: Setup,
@@ -27,13 +27,13 @@ pub struct Scenario {
     pub until_us: Micros,
     /// The view of all steps that name none, by its [name](crate::ViewId::name).
     pub view: Option<&'static str>,
-    /// What is no fault in the whole lesson.
+    /// The symptoms that are expected throughout the lesson, and so are not shown as faults.
     pub intended: IntendedSymptoms,
     /// Steps in order of time.
     pub steps: Vec<Step>,
     /// Variants of the run with other settings.
     pub variants: Vec<Variant>,
-    /// The task and its demands, if the scenario is a challenge.
+    /// The design task and its requirements, if the scenario is a challenge.
     pub challenge: Option<Arc<Challenge>>,
     /// All terms that the texts can use: the general ones and the scenario's own.
     pub glossary: Glossary,

@@ -24,7 +24,7 @@ pub struct ShownEvent {
 enum What {
     /// An action: its text, and its form in the trace.
     Action(String, CommandFact),
-    /// An event of the protocol, and its subject if one is given.
+    /// A protocol event, optionally restricted to one target such as a partition or a broker.
     Kind(&'static EventKind, Option<Target>),
 }
 
@@ -135,8 +135,8 @@ impl What {
     }
 }
 
-/// Steps never explain events of partitions of `__consumer_offsets`. Events of records count in every topic, because a
-/// record may be in a retry topic.
+/// Returns whether the fact concerns the shown topic or no partition, which excludes `__consumer_offsets`. Facts about
+/// a record count in every topic, because the record may be in a retry topic.
 fn is_of_the_topic(fact: &Fact, world: Focus) -> bool {
     let partition = fact.partition();
     fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == world.topic_id())

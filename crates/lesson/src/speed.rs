@@ -4,7 +4,7 @@ use partitura_engine::setup::decimal;
 use std::fmt;
 use std::str::FromStr;
 
-/// Ratio of virtual time to wall time.
+/// The playback speed: the ratio of virtual time to wall-clock time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Speed {
     /// Thousandths of real time, from 10 (1/100) to 100 000 (100×).
@@ -14,7 +14,7 @@ pub enum Speed {
 }
 
 impl Speed {
-    /// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
+    /// Returns the ratio of virtual time to wall-clock time. `Max` counts as 100.
     #[must_use]
     pub fn virtual_per_wall(self) -> f64 {
         match self {

@@ -17,9 +17,9 @@ pub struct Step {
     /// The view that the step opens, by its [name](crate::ViewId::name): its own, or else that of the lesson. `None` if the
     /// file names none.
     pub view: Option<&'static str>,
-    /// The details in the picture: its own, or else those of the step before.
+    /// The details that the picture draws: the step's own list, or else that of the previous step.
     pub details: Details,
-    /// What is no fault in this step: its own list, and that of the lesson.
+    /// The symptoms that are expected in this step, and so are not shown as faults. Includes those of the whole lesson.
     pub intended: IntendedSymptoms,
     /// Question that is asked before the rest of the step is shown.
     pub ask: Option<Ask>,
@@ -41,7 +41,7 @@ pub struct Step {
     pub shows: Vec<ShownEvent>,
     /// The main number of the step.
     pub metric: Option<Metric>,
-    /// What the reader can operate.
+    /// The interactive control that the step offers the reader, if any.
     pub control: Option<Control>,
     /// Parts of the page that are highlighted.
     pub highlight: Vec<Pointer>,
@@ -56,7 +56,7 @@ pub struct Pointer {
     pub target: Target,
     /// Label beside the target in the picture.
     pub label: Option<String>,
-    /// Time range in which the label is shown, because it is only true then.
+    /// The time range in which the label is true, and therefore shown.
     pub during: Range<Micros>,
 }
 

@@ -8,28 +8,28 @@ include!(concat!(env!("OUT_DIR"), "/subjects.rs"));
 /// A subject with its lessons and its practice questions.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Subject {
-    /// The subject's name in stored choices.
+    /// The id under which the user's saved choices refer to the subject.
     pub id: &'static str,
     /// The subject's heading.
     pub title: &'static str,
-    /// In reading order, and never empty.
+    /// The subject's lessons in reading order. Never empty.
     pub lessons: &'static [ListedLesson],
-    /// The names of its files in `scenarios/questions`, without `.json`.
+    /// The names of the subject's files in `scenarios/questions`, without `.json`.
     pub question_files: &'static [&'static str],
 }
 
-/// What is known about a built-in lesson without its file.
+/// The index entry of a built-in lesson, which is available without loading the lesson's file.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ListedLesson {
     /// The lesson's name in links.
     pub id: &'static str,
-    /// The question that it answers.
+    /// The question that the lesson answers.
     pub question: &'static str,
-    /// The usual name of what it teaches, such as `Rebalance`. Commas separate several names.
+    /// The usual term for what the lesson teaches, such as `Rebalance`. Commas separate several terms.
     pub term: &'static str,
-    /// The level of the job that needs it.
+    /// The seniority level at which an engineer needs the lesson.
     pub level: Level,
-    /// What else people type to find it, with commas between.
+    /// Additional search keywords for the lesson, separated by commas.
     pub words: &'static str,
 }
 

@@ -1,4 +1,4 @@
-//! What looks like a fault, and is none in some lessons: `intended = ["skipped"]`.
+//! Symptoms that a lesson can declare as expected, so that they are not shown as faults: `intended = ["skipped"]`.
 
 use crate::Scenario;
 use crate::file::error::FieldResult;
@@ -10,11 +10,11 @@ use partitura_engine::trace::{CommandFact, Fact, FenceWhy, ProcessFault};
 use std::fmt;
 use std::str::FromStr;
 
-/// Something that the page draws in red, unless the lesson intends it. A loss of acknowledged records and a crash are
-/// always faults, so they are no symptoms.
+/// A symptom that the page draws in red unless the lesson declares it as intended. Crashes and lost acknowledged
+/// records are always faults, so they are not listed here.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum IntendedSymptom {
-    /// A group never reads some records: it begins or continues behind them.
+    /// A group never reads some records, because it starts or resumes after them.
     Skipped,
     /// A record is processed again.
     Repeated,
@@ -28,7 +28,7 @@ pub enum IntendedSymptom {
     Aborted,
     /// Kafka refuses a record, a call or a request.
     Refused,
-    /// A process is stopped in order.
+    /// A process is shut down cleanly.
     Stopped,
 }
 
@@ -94,7 +94,7 @@ impl IntendedSymptom {
             .find(|symptom| symptom.entry().1.contains(&measure))
     }
 
-    /// The symptom that an event is, if any.
+    /// Returns the symptom that the fact indicates, if any.
     #[must_use]
     pub fn of_fact(fact: &Fact) -> Option<Self> {
         Some(match fact {
@@ -136,7 +136,7 @@ impl FromStr for IntendedSymptom {
 pub struct IntendedSymptoms(u16);
 
 impl IntendedSymptoms {
-    /// Whether the set has that symptom. It never has `None`.
+    /// Whether the set contains `symptom`. Returns `false` for `None`.
     #[must_use]
     pub fn has(self, symptom: impl Into<Option<IntendedSymptom>>) -> bool {
         symptom.into().is_some_and(|symptom| self.0 & 1 << symptom as u16 != 0)
@@ -179,7 +179,8 @@ impl fmt::Display for IntendedSymptoms {
 }
 
 impl Scenario {
-    /// What the lesson intends at that moment of its story. A step counts from its start until the next one begins.
+    /// Returns the symptoms that the lesson intends at `at_us`. A step applies from its start until the next one
+    /// begins.
     #[must_use]
     pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
         let step = self.steps.iter().rfind(|step| step.at_us <= at_us);

@@ -37,11 +37,11 @@ pub enum Target {
     Consumers,
     /// `consumer 1`: a single consumer.
     Consumer(u8),
-    /// `group`: its name, state and generation.
+    /// `group`: the group's name, state and generation.
     Group,
     /// `key match-7`: all records with that key.
     Key(String),
-    /// `page`: the output for readers of the processed records.
+    /// `page`: the output that end users see from the processed records.
     Page,
     /// `ledger`: the numbers of records by outcome.
     Ledger,
@@ -49,7 +49,7 @@ pub enum Target {
     Timeline,
     /// `clock`: the virtual time.
     Clock,
-    /// `view groups`: how older files name the view of a step. A [`Step`](crate::Step) has it as its `view` instead.
+    /// `view groups`: the legacy way to name the view of a step. A [`Step`](crate::Step) stores it in `view` instead.
     View(&'static str),
     /// `part db`: a card in the view *System*, by the name of a system, a topic, a group or a region.
     Part(String),
@@ -71,7 +71,8 @@ pub enum PartitionRef {
 }
 
 impl PartitionRef {
-    /// Returns the partition's number in a topic with that number of partitions, whose producers have these settings.
+    /// Returns the partition's index. A key is resolved with the partitioner of `producer`, for a topic with
+    /// `partitions` partitions.
     #[must_use]
     pub fn index(&self, partitions: u16, producer: &ProducerConfig) -> u16 {
         match self {
@@ -92,7 +93,7 @@ pub(crate) struct Known<'a> {
 }
 
 impl<'a> Known<'a> {
-    /// Everything that exists at the end of a run.
+    /// Creates a scope with everything that exists at the end of a run.
     pub(crate) fn new(setup: &'a Setup, doubts: &'a Doubts) -> Self {
         Self {
             setup,
@@ -102,7 +103,7 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// Everything that exists at that time.
+    /// Returns this scope restricted to what exists at `at_us`.
     pub(crate) fn at(&self, at_us: Micros) -> Self {
         Self {
             selection: self.selection.clone(),
@@ -111,7 +112,7 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// Narrows the known things to the topic and the group that a table names, if it names any.
+    /// Returns this scope narrowed to the topic and the group that `table` names, if it names any.
     pub(crate) fn within(&self, table: &Table, faults: &mut Faults) -> Self {
         let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, faults).ok().flatten();
         let selection = Selection {
@@ -219,7 +220,7 @@ impl<'a> Known<'a> {
             .collect();
         names.extend(setup.has_system(System::Connect).then_some("outbox"));
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));
-        // The parts of west have its name in front, and its copy of a topic has that of east.
+        // Parts in the west region have the prefix `west `, and a remote topic there has the prefix `east.`.
         let prefixes = [
             "west ",
             "producers of ",
@@ -258,7 +259,7 @@ impl<'a> Known<'a> {
 }
 
 impl Target {
-    /// The key that it names, if it names one.
+    /// Returns the record key that the target names, if any.
     #[must_use]
     pub fn key(&self) -> Option<&str> {
         match self {
@@ -270,7 +271,8 @@ impl Target {
         }
     }
 
-    /// Reads a target that exists in the run. The text has the id of a broker, the target has its place.
+    /// Parses a target and checks that it exists in the run. A broker id in the text is converted to the broker's
+    /// internal number.
     pub(crate) fn read(text: &str, known: &Known) -> Result<Self, String> {
         let Setup {
             broker_ids, brokers, ..
@@ -352,8 +354,7 @@ const FORMS: [&str; 12] = [
 /// Reads the text after the first words of a target.
 type ReadRest = fn(&str) -> Result<Target, String>;
 
-/// Readers of the targets with a value, by their first words. If one beginning contains another, the longer one comes
-/// first.
+/// The parsers for targets that take a value, by prefix. If one prefix starts with another, the longer one comes first.
 const READERS: [(&str, ReadRest); 13] = [
     ("partition of ", |rest| Ok(Target::Partition(row(rest)))),
     ("partition ", |rest| Ok(Target::Partition(row(rest)))),

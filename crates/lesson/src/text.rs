@@ -19,7 +19,7 @@ pub enum Span {
     Term {
         /// The term in the glossary, in lower case.
         term: String,
-        /// The words in the sentence.
+        /// The text shown in the sentence.
         shown: String,
     },
 }
@@ -39,7 +39,7 @@ impl Text {
     ///
     /// # Errors
     ///
-    /// Returns all mistakes up to the first mark that is not closed. The text after such a mark cannot be interpreted.
+    /// Returns all mistakes up to the first unclosed delimiter. The text after such a delimiter cannot be interpreted.
     pub(crate) fn parse(source: &str, check_term: CheckTerm) -> Result<Self, Vec<TextError>> {
         let mut parser = Parser {
             source,

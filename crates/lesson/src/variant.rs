@@ -29,7 +29,7 @@ pub struct Variant {
     pub setup: Setup,
     /// Time at which the checkpoints are checked.
     pub at_us: Micros,
-    /// Conditions that must hold at that time.
+    /// The conditions that must hold at `at_us`.
     pub checkpoints: Vec<Checkpoint>,
 }
 

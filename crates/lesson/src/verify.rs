@@ -44,7 +44,7 @@ pub enum FailureKind {
     NotShown {
         /// Text of the event.
         event: String,
-        /// Time of its first occurrence from the step on; `None` if it never happens.
+        /// The time at which the event first occurs after the step begins, or `None` if it never does.
         at_us: Option<Micros>,
         /// Time range of the clip.
         clip: Range<Micros>,
@@ -106,7 +106,7 @@ impl Scenario {
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
             before.extend(from_here.map(|checkpoint| (checkpoint.place, checkpoint.observe(&world))));
             let seen = values(&step.checkpoints, &world, &before);
-            // The run continues from the end of the clip, unless it is needed again before that.
+            // Play the clip on a clone of the world if it lasts beyond the start of the next step.
             let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
             let mut copy = (step.until_us() > next_us).then(|| world.clone());
             let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
@@ -178,7 +178,8 @@ fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(FilePosition, FailureKind)> {
 impl Step {
     /// Plays the clip. Checks whether its events are visible and its question has one answer.
     fn watch(&self, world: &mut World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
-        /// Short enough that the trace still has all events of the slice.
+        /// The length of each slice of the playback. It is short enough for the trace to still hold all events of the
+        /// slice.
         const SLICE_US: Micros = 100_000;
         if self.shows.is_empty() && self.ask.is_none() {
             return Vec::new();

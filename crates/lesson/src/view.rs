@@ -20,7 +20,7 @@ pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
 }
 
 impl Target {
-    /// The view, if this is how older files name it: `highlight = ["view log"]`.
+    /// Returns the view's name if the target is the legacy way to select a view: `highlight = ["view log"]`.
     pub(crate) fn view(&self) -> Option<&'static str> {
         match self {
             Target::View(name) => Some(name),
@@ -30,7 +30,8 @@ impl Target {
 }
 
 impl Scenario {
-    /// The view of that step, from 0, or that of the lesson if there is no such step. `None` if the file names none.
+    /// Returns the view of the step with index `step`, or the lesson's view if there is no such step. `None` if the
+    /// file names none.
     #[must_use]
     pub fn view_of(&self, step: usize) -> Option<&'static str> {
         self.steps.get(step).map_or(self.view, |step| step.view)

@@ -6,7 +6,7 @@ partitura_format::table! {
     pub enum ViewId: [&'static str; 2] {
         /// All topics and groups, and the systems around Kafka.
         System = ["system", "System"],
-        /// The way of records from their keys through the partitions to the consumers.
+        /// The path of records from their keys through the partitions to the consumers.
         Flow = ["flow", "Flow"],
         /// The cluster: partitions, brokers and clients.
         #[default]
@@ -23,7 +23,7 @@ partitura_format::table! {
         Queue = ["queue", "Queue"],
         /// What each broker has in its memory and on its disk.
         Disks = ["disks", "Disks"],
-        /// What follows from who a client is: its quota, its transactional id, and its zone.
+        /// Everything that depends on a client's identity: its quota, its transactional id, and its zone.
         Clients = ["clients", "Clients"],
         /// The rows of the service's database, each beside its event.
         Outbox = ["outbox", "Outbox"],
@@ -31,7 +31,7 @@ partitura_format::table! {
         Schemas = ["schemas", "Schemas"],
         /// Two clusters with MirrorMaker between them, or one cluster in several sites.
         Regions = ["regions", "Regions"],
-        /// A bucket for each window of a count, on a time axis.
+        /// The windows of a windowed count, as buckets on a time axis.
         Windows = ["windows", "Windows"],
         /// Which consumer has the rows or the counts of a key, and which one gets its records.
         Join = ["join", "Join"],
@@ -39,16 +39,16 @@ partitura_format::table! {
         OtherBrokers = ["other-brokers", "Other brokers"],
         /// The quorum of the controllers, their metadata logs, and the brokers that fetch from it.
         Controllers = ["controllers", "Controllers"],
-        /// The checks that each producer must pass on its way to its topic.
+        /// The checks that a producer must pass before it can write to its topic.
         Security = ["security", "Security"],
     }
 }
 
 impl ViewId {
-    /// The views of the header, from far to near. Each other view is a detail of one of them.
+    /// The views in the page header, from the broadest to the most detailed. Every other view belongs to one of them.
     pub const MAIN: [Self; 4] = [Self::System, Self::Flow, Self::Brokers, Self::Log];
 
-    /// The view that the header marks while this one is open.
+    /// Returns the main view that the header highlights while this view is open.
     #[must_use]
     pub fn main_view(self) -> Self {
         match self {
@@ -59,7 +59,8 @@ impl ViewId {
         }
     }
 
-    /// The next view of the header: the nearer one, or else the farther one. After the last comes the first.
+    /// Returns the adjacent view in the header: the more detailed one if `is_nearer`, or else the broader one. Wraps
+    /// around at both ends.
     #[must_use]
     pub fn neighbour(self, is_nearer: bool) -> Self {
         let (count, main_view) = (Self::MAIN.len(), self.main_view());
@@ -80,7 +81,7 @@ impl ViewId {
     /// Finds a view by its name in links.
     pub fn named(name: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|view_id| view_id.name() == name);
-        // Its name in older links and lessons.
+        // Older links and lessons call the view *Brokers* `score`.
         let found = found.or((name == "score").then_some(Self::Brokers));
         found.ok_or_else(|| {
             let names: Vec<&str> = Self::ALL.iter().map(|view_id| view_id.name()).collect();
@@ -93,7 +94,8 @@ impl ViewId {
         Self::ALL.into_iter().filter(|view| view.is_of_the_run())
     }
 
-    /// Whether the lesson's text, the panel and the timeline are around it, and two runs can be shown.
+    /// Whether the view shows a run, with the lesson text, the panel and the timeline around it, and can show two runs
+    /// at once.
     pub fn is_of_the_run(self) -> bool {
         self != ViewId::Keys
     }

@@ -1,7 +1,6 @@
-//! What there is to read, and how it is found: the [`handbook`], and the [`search`] over lessons, practice questions,
-//! glossary and handbook.
+//! The [`handbook`], and the [`search`] over lessons, practice questions, glossary and handbook.
 //!
-//! **Invariant:** nothing here reads a file. The caller brings the texts.
+//! **Invariant:** nothing here reads a file. The caller supplies the texts.
 
 pub mod handbook;
 pub mod search;

@@ -1,8 +1,8 @@
-//! The choices in the chart of the groups.
+//! The display options of the chart of consumer groups.
 
 use partitura_engine::base::Micros;
 
-/// What the lanes are in the chart of the groups.
+/// Whether the chart of consumer groups has a row per member or per partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ChartLanes {
     /// Members, and their partitions.
@@ -17,7 +17,7 @@ pub enum ChartLanes {
 pub enum ChartWindow {
     /// 20 seconds.
     Short,
-    /// 60 seconds, or less while the run is young.
+    /// 60 seconds, or less early in the run.
     #[default]
     Minute,
     /// From the start of the run.
@@ -32,8 +32,8 @@ impl ChartWindow {
         (ChartWindow::All, "all"),
     ];
 
-    /// First and last moment of the chart. A young run leaves space at the right, so that not everything moves at its
-    /// start; but never half of the chart for long.
+    /// Returns the start and the end of the chart's time axis. Early in a run, the axis extends beyond `now` so that
+    /// the chart does not scroll yet, but half of it never stays empty for long.
     pub fn at(self, now: Micros) -> (Micros, Micros) {
         let long = match self {
             ChartWindow::Short => 20_000_000,
@@ -45,5 +45,5 @@ impl ChartWindow {
     }
 }
 
-/// Lengths of the axis of a minute while the run is younger.
+/// The shorter axis lengths that `ChartWindow::Minute` uses early in a run.
 const YOUNG: [Micros; 3] = [20_000_000, 30_000_000, 40_000_000];

@@ -1,12 +1,12 @@
-//! The design that a run has now.
+//! The current design of a run: its setup with all changes so far.
 
 use crate::Run;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
 use partitura_lesson::challenge::Challenge;
 
 impl Run {
-    /// The setup with what has changed up to this moment: live settings, new topics and groups, and more partitions
-    /// and brokers. It has no script. It describes the system, and is not checked to be playable.
+    /// Returns the setup with all changes up to now: live settings, new topics and groups, and added partitions and
+    /// brokers. The result has no scripted commands. It describes the system, and is not validated for playing.
     pub fn design(&self) -> Setup {
         let mut design = self.world().setup().clone();
         design.commands.clear();

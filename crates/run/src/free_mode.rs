@@ -1,4 +1,4 @@
-//! The free mode: the scenario without a story, which opens on a ready cluster and plays in real time.
+//! The free mode: a scenario without a lesson, which opens on a ready cluster and plays in real time.
 
 use crate::Plan;
 use crate::intent::Intent;
@@ -8,21 +8,22 @@ use crate::preset::READY_US;
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::{EMPTY, Speed};
 
-/// The link of the start page and the menus, without its `#`. The scenario itself has no traffic, because it is also
-/// the base of the console, the editor and other links.
+/// The link to the free mode that the start page and the menus use, without its `#`. The link sets the rate, because
+/// the scenario is also the base of the console, the editor and other links, and so has no traffic itself.
 pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;room=system";
-/// The `rate` of that link.
+/// The `rate` in the link to the free mode, in records per second.
 pub const FREE_RATE: &str = "20";
 
 impl Link {
-    /// Whether it is a run of the free mode, and no file or task.
+    /// Whether the link opens the free mode, rather than another scenario, a file or a task.
     pub fn is_free_mode(&self) -> bool {
         self.scenario == EMPTY && self.origin.is_none()
     }
 }
 
 impl Playback {
-    /// Chooses real time. If the link names no moment, it also goes to the ready cluster, and plays if `may_play`.
+    /// Sets the speed to real time. If the link names no moment, also skips to when the cluster is ready, and plays if
+    /// `may_play`.
     pub fn open_free_mode(&mut self, link: &Link, may_play: bool) {
         self.execute(Intent::Speed(Speed::Permille(1_000)));
         if link.at_us.is_none() {
@@ -32,7 +33,8 @@ impl Playback {
 }
 
 impl Plan {
-    /// The plan without the changes of the person. The traffic with which the free mode opens is none of them.
+    /// Returns the plan without the user's changes. The initial rate of the free mode is kept, because it is not such a
+    /// change.
     #[must_use]
     pub fn unchanged(&self) -> Self {
         let is_traffic = |(scoped, value): &&(ScopedSetting, String)| {

@@ -3,42 +3,43 @@
 use partitura_engine::sim::World;
 use partitura_lesson::{Answers, Ask, Solution, Text};
 
-/// What the user has answered.
+/// The user's answer to a question of a lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Given {
-    /// By its number, from 0.
+    /// The index of the chosen answer.
     Choice(usize),
     /// A number that the learner has typed.
     Number(u64),
-    /// Nothing: the answer is to be shown.
+    /// No answer: the user asked to see the solution.
     Pass,
 }
 
 /// The answer to the question of one step, and its solution once the clip has played.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Guess {
-    /// From 0.
+    /// The index of the lesson step with the question.
     pub step: usize,
-    /// The answer cannot be changed, except by *Undo*.
+    /// The user's answer. Only *Undo* can change it.
     pub given: Given,
-    /// Whether the explanation waits for the end of the clip. It does not after a link into the clip.
+    /// Whether the explanation is held back until the end of the clip. `false` if a link opened the run inside the
+    /// clip.
     pub(crate) is_watched: bool,
     /// The observed counts at the start of the clip; `None` before that.
     before: Option<Vec<u64>>,
-    /// `None` until the clip is over.
+    /// The solution that the run has shown; `None` until the clip is over.
     pub solution: Option<Solution>,
 }
 
-/// How good an answer was.
+/// The assessment of an answer to a lesson's question.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Verdict {
-    /// `None` if nothing was answered, or if no answer is right in this run.
+    /// Whether the answer was correct; `None` if nothing was answered, or if no answer is correct in this run.
     pub right: Option<bool>,
-    /// The answer in words; `None` if the user asked to be shown.
+    /// The user's answer as text; `None` if the user asked to see the solution.
     pub given: Option<String>,
     /// The lesson's explanation of a wrong choice; `None` for a right choice and for a number.
     pub why_not: Option<Text>,
-    /// The right answer in words, and its explanation; `None` if no choice is right in this run.
+    /// The correct answer as text, and its explanation; `None` if no choice is correct in this run.
     pub solution: Option<(String, Text)>,
 }
 
@@ -62,19 +63,20 @@ impl Guess {
         }
     }
 
-    /// Notes the counts at the start of the clip. The solution is what is added to them.
+    /// Records the counts at the start of the clip. The solution is computed from their increase.
     pub fn begin(&mut self, ask: &Ask, world: &World) {
         self.before = Some(ask.counts(world));
     }
 
-    /// The clip is over, so the run shows what is right.
+    /// Computes the solution from the run at the end of the clip. Does nothing if it is already known, or if `begin`
+    /// was not called.
     pub fn solve(&mut self, ask: &Ask, world: &World) {
         if let Some(before) = self.before.as_ref().filter(|_| self.solution.is_none()) {
             self.solution = Some(ask.solution(before, world));
         }
     }
 
-    /// `None` for no answer.
+    /// Returns the user's answer as text, or `None` if nothing was answered.
     pub fn words(&self, ask: &Ask) -> Option<String> {
         match (self.given, &ask.answers) {
             (Given::Choice(given), Answers::Choices(choices)) => {
@@ -85,7 +87,7 @@ impl Guess {
         }
     }
 
-    /// `None` until the clip is over.
+    /// Compares the user's answer with the solution. Returns `None` until the clip is over.
     pub fn verdict(&self, ask: &Ask) -> Option<Verdict> {
         let solution = self.solution?;
         let (right, why_not, solution) = match &ask.answers {

@@ -14,7 +14,7 @@ use partitura_lesson::{IntendedSymptom, IntendedSymptoms, ShownEvent};
 pub enum HeadlineTone {
     /// Something has failed, or is lost.
     Bad,
-    /// Something works, but slowly or without a reserve.
+    /// Something works, but slowly or without a safety margin.
     Warn,
     /// Something works again.
     Good,
@@ -34,18 +34,18 @@ impl HeadlineTone {
     }
 }
 
-/// The last event worth a line.
+/// A one-line summary of a notable event, shown above the picture.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headline {
     /// The virtual time of the event.
     pub at_us: Micros,
-    /// Whether it is good or bad news.
+    /// Whether the event is good or bad news.
     pub tone: HeadlineTone,
     /// One short sentence without a full stop: `Broker 3 crashed`.
     pub text: String,
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
-    /// The name under which a lesson can intend its event.
+    /// The symptom by which a lesson can declare this event to be intended, if any.
     symptom: Option<IntendedSymptom>,
 }
 
@@ -53,7 +53,7 @@ pub struct Headline {
 const LONGEST: usize = 64;
 
 impl Headline {
-    /// The line of an event, if it is worth one.
+    /// Returns the headline for an event, or `None` if the event is not notable.
     #[inline(never)]
     pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
         let names = world.names();
@@ -65,8 +65,8 @@ impl Headline {
         })
     }
 
-    /// The caption of an event that a step shows. An action has only the caption that the step gives it, because its
-    /// effect is an event of its own, such as the crash of a broker.
+    /// Returns the caption for an event that a lesson step shows. Returns `None` for an action that the step gives no
+    /// caption, because the action's effect is an event of its own, such as the crash of a broker.
     pub(crate) fn from_shown_event(
         event: &Event,
         world: Focus,
@@ -104,12 +104,13 @@ impl Headline {
         }
     }
 
-    /// Whether it stays after the start of the next step, outside of the lesson: something has broken, or works again.
+    /// Whether the headline reports something that broke or recovered. Outside of the lesson, such a headline stays
+    /// after the next step starts.
     pub fn is_lasting(&self) -> bool {
         self.rank >= 6
     }
 
-    /// Whether it takes the place of the line that is shown: it is later, or at least as important.
+    /// Whether this headline replaces the one shown, because it is later or at least as important.
     pub fn replaces(&self, before: Option<&Self>) -> bool {
         before.is_none_or(|before| self.at_us > before.at_us || self.rank >= before.rank)
     }
@@ -121,7 +122,7 @@ fn in_words(event: &Event, words: &Words) -> String {
     shortened(&capitalised(&text), LONGEST)
 }
 
-/// Rank, tone and line of an event.
+/// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
 fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if let Fact::RecordSentOn {
@@ -140,7 +141,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
     }
     let who = || capitalised(&words.node(event.node));
     let of = |index: u16| format!("P{index}");
-    // A controller in the process of a broker is down with it.
+    // A controller that shares a broker's process goes down with it, so the broker's headline ranks higher.
     let process = if matches!(event.node, NodeId::Controller(_)) {
         4
     } else {

@@ -1,12 +1,12 @@
-//! The allocator of the page, and the weight of what is made on it.
+//! The page's allocator, and a way to measure how much memory a value takes.
 
-/// An allocator with a count of its bytes. The standard one took a tenth of the time of a run.
+/// The global allocator, which counts the allocated bytes. The standard allocator took a tenth of a run's time.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static HEAP: cap::Cap<talc::wasm::WasmDynamicTalc> =
     cap::Cap::new(talc::wasm::new_wasm_dynamic_allocator(), usize::MAX);
 
-/// Makes something, and returns it with the bytes that it has allocated.
+/// Calls `make`, and returns its result with the number of bytes by which the heap grew.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {
     let before = HEAP.allocated();
@@ -14,7 +14,8 @@ pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {
     (made, HEAP.allocated().saturating_sub(before))
 }
 
-/// Natively only tests keep keyframes, and their threads share one heap. So each keyframe counts as a large one.
+/// Calls `make`, and returns its result with a fixed, large size in bytes. Natively, only tests keep keyframes, and
+/// their threads share one heap, so the real size cannot be measured.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn weigh<T>(make: impl FnOnce() -> T) -> (T, usize) {
     (make(), 5_000_000)

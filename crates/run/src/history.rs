@@ -1,11 +1,12 @@
-//! The data of the timeline: throughput and lag over virtual time, and marks for events.
+//! The data of the timeline: throughput and lag over virtual time, and markers for events.
 //!
-//! Memory is bounded: the number of buckets is fixed, and if the run outgrows them, each two become one.
+//! Memory is bounded: the number of buckets is fixed, and if the run outgrows them, neighbouring buckets are merged in
+//! pairs.
 
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 
-/// A span of [`History::width_us`] on the timeline.
+/// The throughput and lag in one interval of the timeline, which is [`History::width_us`] long.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Bucket {
     /// Acknowledged records.
@@ -14,23 +15,23 @@ pub struct Bucket {
     pub lag: u64,
 }
 
-/// A sign on the timeline, for an event or an action.
+/// A marker on the timeline, for an event or an action.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Mark {
-    /// The mark's place, in virtual time.
+    /// The marker's position on the timeline, in virtual time.
     pub at_us: Micros,
-    /// Decides its symbol and its colour.
+    /// The kind of the marker, which determines its symbol and colour.
     pub kind: MarkKind,
     /// A few words beside the symbol: `broker 3 is back`.
     pub label: String,
-    /// `None` for an action that is still to come.
+    /// The marked event; `None` for an action that is still to come.
     pub event: Option<Event>,
 }
 
 /// The curves and marks of one run, from its start.
 #[derive(Debug, Clone, Default)]
 pub struct History {
-    /// How often two buckets became one.
+    /// How many times the buckets have been merged in pairs.
     halved: u32,
     buckets: Vec<Bucket>,
     lag: u64,
@@ -38,11 +39,12 @@ pub struct History {
 }
 
 impl History {
-    /// The most buckets that are kept.
+    /// The maximum number of buckets.
     pub const BUCKETS: usize = 1024;
     /// The width of a bucket at first.
     pub const FIRST_WIDTH_US: Micros = 10_000;
-    /// Later marks are dropped, except that of a symptom, which replaces another mark.
+    /// The maximum number of markers. Later ones are dropped, except that a symptom or a fault replaces a marker of a
+    /// less important kind.
     pub const MARKS: usize = 200;
 
     /// The virtual time that one bucket covers. It doubles whenever the buckets are full.
@@ -50,7 +52,7 @@ impl History {
         Self::FIRST_WIDTH_US << self.halved
     }
 
-    /// From 0 on, without gaps.
+    /// The buckets from time 0 on, without gaps.
     pub fn buckets(&self) -> &[Bucket] {
         &self.buckets
     }
@@ -64,17 +66,17 @@ impl History {
         }
     }
 
-    /// In the order of time; at most [`History::MARKS`].
+    /// The timeline's markers in time order; at most [`History::MARKS`].
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
 
-    /// Adds records that a producer got acknowledged at that moment to the throughput.
+    /// Adds `records` that were acknowledged to a producer at `at_us` to the throughput.
     pub fn acknowledged(&mut self, at_us: Micros, records: u32) {
         self.bucket(at_us).records += u64::from(records);
     }
 
-    /// The lag from this moment on. Before it, the last known one applies.
+    /// Records the lag from `at_us` on. Skipped buckets before that get the last known lag.
     pub fn lag(&mut self, at_us: Micros, lag: u64) {
         let bucket = self.bucket(at_us);
         bucket.lag = bucket.lag.max(lag);
@@ -95,13 +97,13 @@ impl History {
                 None => return,
             }
         }
-        // Some marks are found out later, and belong to an earlier moment.
+        // Some markers are only detected later, and belong to an earlier moment.
         let index = self.marks.partition_point(|before| before.at_us <= mark.at_us);
         self.marks.insert(index, mark);
     }
 
-    /// Lets a drag of a slider leave one mark. If the last mark is an action of the person at `now`, it replaces the
-    /// actions of the same kind that came shortly before.
+    /// Merges the markers of a slider drag into one: the marker of the user's action at `now` replaces those of the
+    /// same kind of action in the previous five seconds.
     pub fn merge_drag(&mut self, now: Micros) {
         const SHORTLY_US: Micros = 5_000_000;
         let action = |mark: &Mark| match (mark.kind, mark.event?.fact) {

@@ -18,7 +18,7 @@ pub enum Intent {
     StepEvent,
     /// Pauses, and goes back one event.
     StepBack,
-    /// Back to the start. The actions of the person are repeated.
+    /// Goes back to the start of the run. The user's actions are replayed.
     Restart,
     /// Sets how fast virtual time passes. The run itself does not change.
     Speed(Speed),
@@ -26,7 +26,7 @@ pub enum Intent {
     NextStep,
     /// Opens the step before. At the first step, it plays that clip again.
     PreviousStep,
-    /// From 0. Plays the clip again if the step is open.
+    /// Opens the lesson step with this index, or replays its clip if it is already open.
     GoToStep(usize),
     /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
     Answer(Given),
@@ -36,9 +36,9 @@ pub enum Intent {
     Control(ControlInput),
     /// Undoes all changes, and continues the lesson at the open step.
     BackToLesson,
-    /// Lets the scenario continue beside the changes of the person.
+    /// Re-enables the scenario's scripted commands that a change by the user had suppressed.
     ReleaseScript,
-    /// Goes to the result of the last change.
+    /// Jumps ahead to the result of the last change, such as a new leader.
     GoToOutlook,
     /// Changes a setting, given its value as text. The run restarts unless the setting is live.
     Set(&'static Setting, String),
@@ -50,11 +50,12 @@ pub enum Intent {
     Show(Selection),
     /// Follows the next record of the shown topic through the map.
     FollowRecord,
-    /// Goes on with a changed design. The text names the change, after *Undone:*.
+    /// Continues with a changed design. The text names the change, for the message *Undone: …*.
     Edit(Box<Plan>, String),
-    /// Plays another run of the same design from that moment on, in real time. The text says what happens in it.
+    /// Plays another run of the same design in real time, starting at the given time. The text says what happens in
+    /// that run.
     Watch(Box<Plan>, Micros, String),
-    /// Sets up one of the five subjects, and plays it.
+    /// Sets up one of the five presets, and plays it.
     Try(Preset),
     /// Plays the crash of the last preset again, with `acks=all`.
     CrashAgainWithAcksAll,
@@ -62,15 +63,15 @@ pub enum Intent {
     CrashAtWorstMoment(BrokerId),
     /// Pauses at that moment.
     GoTo(Micros),
-    /// Follows the present of a run with real clients again. Other runs have none.
+    /// Returns to the present of a run with real clients, and follows it again. Applies only to such live runs.
     GoToPresent,
-    /// Pauses at a mark of the timeline. In a lesson the text follows.
+    /// Pauses at a marker of the timeline. In a lesson, the step at that time is opened.
     GoToMark(Micros),
-    /// Pauses at a place of the timeline, from 0 to 1.
+    /// Pauses at a position on the timeline, given as a fraction from 0 to 1.
     Scrub(f64),
-    /// Pauses five seconds later, or earlier.
+    /// Skips five seconds forward or back, and pauses.
     Skip {
-        /// `false` goes back.
+        /// Whether to skip forward rather than back.
         forward: bool,
     },
     /// Runs to the next event of that kind.
@@ -79,21 +80,21 @@ pub enum Intent {
     Previous(Landmark),
     /// Runs to the first moment at which a condition holds: `lag > 100`.
     RunUntil(String),
-    /// Goes to the branch with that number, from 0.
+    /// Switches to the branch with this index.
     Return(usize),
-    /// Undoes the last change, or makes it again.
+    /// Undoes or redoes the last change.
     Revert(UndoDirection),
     /// Plays another run up to this moment. The text says what is different in it.
     Play(Box<Plan>, String),
-    /// Puts another run beside this one: of that plan, or the same again.
+    /// Opens a second run for comparison: of the given plan, or of the same plan if `None`.
     Compare(Option<Box<Plan>>),
     /// Ends the comparison, and keeps that run.
     Keep(Side),
-    /// Later settings apply to that run, or to both.
+    /// Chooses which of the compared runs later setting changes apply to: one or both.
     On(On),
-    /// Gives the other run the same value of a setting as that side.
+    /// Copies the value of the named setting from the given side to the other run.
     Alike(&'static str, Side),
-    /// Handles everything that is due in this microsecond, so that a link to this moment finds the same.
+    /// Handles everything that is due in this microsecond, so that a link to this moment reproduces the same state.
     Settle,
     /// Undoes all changes and actions.
     Forget,
@@ -101,7 +102,7 @@ pub enum Intent {
     StopSeeking,
 }
 
-/// What the reader does with a control.
+/// The user's input to the control of a lesson step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ControlInput {
     /// Chooses a value of a slider or a choice, by its index.
@@ -112,7 +113,7 @@ pub enum ControlInput {
     Send(String),
 }
 
-/// One of the two lists of versions.
+/// Whether to undo or to redo a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UndoDirection {
     /// To the version before the last change.

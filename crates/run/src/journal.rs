@@ -12,16 +12,16 @@ use partitura_lesson::Scenario;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// What a run with real clients starts from.
+/// The header of a journal: the scenario and settings that a run with real clients starts from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JournalHeader {
-    /// The version of Partitura that has written it.
+    /// The version of Partitura that wrote the journal.
     pub version: String,
     /// The text of the scenario's file.
     pub scenario: String,
     /// Names and values of the settings that differ from the file.
     pub settings: Vec<(String, String)>,
-    /// The moment 0 of the run, in ms since 1970.
+    /// The wall-clock time at which the run started, in ms since 1970.
     pub start_ms: i64,
 }
 
@@ -61,7 +61,7 @@ impl JournalHeader {
         Ok(scenario)
     }
 
-    /// The start of its journal.
+    /// Encodes the start of a journal: the magic bytes and this header's frame.
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = Self::MAGIC.to_vec();
         write_frame(self, &mut bytes);
@@ -71,36 +71,36 @@ impl JournalHeader {
 
 /// An input of the run. It comes after everything else in its microsecond.
 #[derive(Debug, Clone, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct JournalEntry {
     /// The input's virtual time.
     pub at_us: Micros,
-    /// The input.
     pub input: JournalInput,
 }
 
-/// What has come from outside of the simulation.
+/// An input from outside the simulation, as a journal stores it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub enum JournalInput {
-    /// What a real client has done.
+    /// An input from a real client.
     Client(ExternalInput),
-    /// An action, as scenarios write it.
+    /// An action, in the text syntax of scenario files.
     Action(String),
     /// The clients are done, so the rest of the script is left out.
     End,
-    /// The digest of the trace at that moment. A replay must have the same.
+    /// The digest of the trace at that moment. A replay must reproduce it.
     Digest(u64),
 }
 
 impl JournalEntry {
-    /// Appends its frame.
+    /// Appends the entry to `bytes` as one frame.
     pub fn write(&self, bytes: &mut Vec<u8>) {
         write_frame(self, bytes);
     }
 
-    /// Plays the world up to the entry's moment, and hands it the input.
+    /// Advances the world to the entry's time, and applies the input.
     ///
     /// # Errors
-    /// If the run cannot take the action, or if the digests differ. The world has got no input then.
+    /// If the run cannot take the action, or if the digests differ. The input is not applied then.
     pub fn apply(&self, world: &mut World) -> Result<(), String> {
         world.run_until(self.at_us);
         match &self.input {
@@ -121,10 +121,10 @@ impl JournalEntry {
     }
 }
 
-/// Reads an action for a running world.
+/// Parses an action and validates it against a running world.
 ///
 /// # Errors
-/// The mistake in its text, or the node that the run does not have.
+/// If the text is invalid, or names a node that the run does not have.
 pub fn read_action(text: &str, world: &World) -> Result<Command, String> {
     let setup = world.setup();
     let command = parse_action_for(text, &setup.broker_ids, setup.brokers)?;
@@ -142,16 +142,16 @@ fn write_frame(value: &impl Serialize, bytes: &mut Vec<u8>) {
 #[derive(Debug, Default)]
 pub struct JournalReader {
     unread: Vec<u8>,
-    /// Number of the bytes before `unread`.
+    /// The byte offset in the journal at which `unread` starts.
     position: u64,
     header: Option<JournalHeader>,
 }
 
 impl JournalReader {
-    /// Takes the next bytes, and returns the entries that are complete now.
+    /// Consumes the next bytes, and returns the entries that are now complete.
     ///
     /// # Errors
-    /// If the bytes are no journal of this version. The message names the place.
+    /// If the bytes are not a journal of this version. For a damaged frame, the message names its byte offset.
     pub fn read(&mut self, bytes: &[u8]) -> Result<Vec<JournalEntry>, String> {
         self.unread.extend_from_slice(bytes);
         let (mut entries, mut read) = (Vec::new(), 0);
@@ -174,7 +174,7 @@ impl JournalReader {
         Ok(entries)
     }
 
-    /// The frame at `from`, if it is complete. Then `from` is its end.
+    /// Decodes the frame at `from`, and advances `from` to its end. Returns `None` if the frame is incomplete.
     fn frame<T: DeserializeOwned>(&self, from: &mut usize) -> Result<Option<T>, String> {
         let framed = self.unread.get(*from..).and_then(<[u8]>::split_first_chunk);
         let Some(frame) = framed.and_then(|(length, rest)| rest.get(..u32::from_le_bytes(*length) as usize)) else {
@@ -191,7 +191,7 @@ impl JournalReader {
         self.header.as_ref()
     }
 
-    /// Number of the bytes that it has taken.
+    /// The number of bytes received so far.
     pub fn bytes(&self) -> u64 {
         self.position + self.unread.len() as u64
     }
@@ -226,10 +226,10 @@ impl Replay {
         entries.iter().try_for_each(|entry| entry.apply(world))
     }
 
-    /// The world after the last entry.
+    /// Returns the world after the last entry.
     ///
     /// # Errors
-    /// If the journal ends inside of a frame.
+    /// If the journal ends inside a frame.
     pub fn finish(self) -> Result<World, String> {
         let is_whole = self.reader.is_between_frames();
         let cut = || format!("the journal is cut off after byte {}", self.reader.position);

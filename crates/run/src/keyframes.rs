@@ -10,7 +10,7 @@ pub(super) struct Keyframe {
     /// Number of the plan's actions, or of a journal's entries, that are done.
     pub(super) done: usize,
     pub(super) projections: Projections,
-    /// The memory that it does not share with the run.
+    /// The bytes of memory that the keyframe does not share with the run.
     pub(super) bytes: usize,
 }
 
@@ -28,21 +28,21 @@ impl Keyframe {
 #[derive(Default)]
 pub(super) struct Keyframes {
     all: Vec<Keyframe>,
-    /// The memory that they may take. 0 if none are kept.
+    /// The memory budget of all keyframes; 0 if none are kept.
     max_bytes: usize,
-    /// The memory has to last up to this moment.
+    /// The virtual time up to which the memory budget must last.
     until_us: Micros,
-    /// The number of events at which the next one is made.
+    /// The event count at which the next keyframe is due.
     next: u64,
 }
 
 impl Keyframes {
-    /// The least number of events between two keyframes. A browser plays them in about one frame.
+    /// The minimum number of events between two keyframes. A browser plays that many in about one frame.
     pub(super) const MIN_SPACING: u64 = 20_000;
-    /// The most memory of all keyframes of the page. With the events of a scout, that stays below 64 MB.
+    /// The memory budget of all keyframes on the page. Together with a scout's events, that stays below 64 MB.
     pub(super) const MAX_BYTES: usize = 40_000_000;
 
-    /// Spreads that much memory over the run up to that moment.
+    /// Sets the memory budget, to be spread over the run up to `until_us`. Drops keyframes if they no longer fit.
     pub(super) fn allow(&mut self, max_bytes: usize, until_us: Micros) {
         let has_less = max_bytes < self.max_bytes;
         (self.max_bytes, self.until_us) = (max_bytes, until_us);
@@ -59,7 +59,7 @@ impl Keyframes {
         self.all.iter().map(|keyframe| keyframe.bytes).sum()
     }
 
-    /// The keyframes up to that moment, and the later ones.
+    /// Splits the keyframes into those at or before `at_us` and the later ones.
     pub(super) fn split(&self, at_us: Micros) -> (&[Keyframe], &[Keyframe]) {
         self.all
             .split_at(self.all.partition_point(|keyframe| keyframe.at_us() <= at_us))
@@ -92,7 +92,7 @@ impl Keyframes {
         }
     }
 
-    /// Drops the keyframes from that moment on, because the run is another one from there.
+    /// Drops the keyframes at or after `at_us`, where a changed run diverges from them.
     pub(super) fn forget_from(&mut self, at_us: Micros) {
         if let Some(first) = self.all.iter().position(|keyframe| keyframe.at_us() >= at_us) {
             self.next = self.all[first].events();

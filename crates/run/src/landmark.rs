@@ -8,7 +8,7 @@ partitura_format::table! {
     pub enum Landmark: &'static str {
         /// A partition gets another leader.
         Election = "election",
-        /// The shown group shares out its partitions again.
+        /// The shown group starts a rebalance.
         Rebalance = "rebalance",
         /// The coordinator stores an offset of the group.
         Commit = "commit",
@@ -18,7 +18,8 @@ partitura_format::table! {
 }
 
 impl Landmark {
-    /// The landmark of a fact about that topic or group. A loss is no fact of its own, and is found by counting.
+    /// Returns the landmark that a fact is for the given topic or group, if any. Never returns `Loss`, which has no
+    /// fact and is detected by counting.
     pub(super) fn from_fact(fact: &Fact, topic: Option<TopicId>, shown: Option<KeyId>) -> Option<Self> {
         match *fact {
             Fact::LeaderElected { partition, epoch, .. } if epoch > 0 && Some(partition.topic) == topic => {
@@ -58,7 +59,8 @@ impl Landmarks {
         self.0[landmark as usize][1]
     }
 
-    /// The last one before `now`, which is the moment of the run.
+    /// Returns the last time strictly before `now` at which the landmark occurred. `now` must be the run's current
+    /// time.
     pub(super) fn before(&self, landmark: Landmark, now: Micros) -> Option<Micros> {
         self.0[landmark as usize].into_iter().flatten().rfind(|at| *at < now)
     }

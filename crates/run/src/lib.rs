@@ -2,13 +2,14 @@
 //! and the command line both use this crate.
 //!
 //! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
-//! - A [`Run`] plays a plan. Its [`projections`] keeps what the trace forgets, and [`symptom`] says what is wrong now.
+//! - A [`Run`] plays a plan. Its [`projections`] keep data about events that the trace has dropped, and [`symptom`]
+//!   says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, and [`export`] writes a run as a file.
-//! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows one that grows.
-//! - A [`handout`] gives a run to a class.
+//! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows a growing journal.
+//! - A [`handout`] shares a run with a class of students.
 //!
-//! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
+//! **Invariant:** nothing here depends on a browser or reads the wall clock. The same plan gives the same run.
 
 pub mod chart;
 pub mod console;
@@ -69,13 +70,13 @@ pub struct Run {
     plan: Plan,
     setup: Rc<Setup>,
     world: World,
-    /// The journal of a server. Its entries take the place of the plan's actions.
+    /// The server's journal, if this is a live run. The journal's entries replace the plan's actions.
     feed: Option<live::Feed>,
-    /// Number of the actions or entries that are done.
+    /// The number of plan actions or journal entries executed so far.
     done: usize,
-    /// From 0.
+    /// The index of the open lesson step.
     step: usize,
-    /// The topic and the group that are shown. The account is kept for them.
+    /// The topic and the group that are shown. The projections are kept for them.
     selection: Selection,
     /// The records that the steps of the lesson point at.
     story: Rc<[RecordName]>,
@@ -83,7 +84,7 @@ pub struct Run {
     travel: Travel,
 }
 
-/// Inputs that the world handles between two looks at the wall clock and at new events.
+/// The number of inputs that the world handles between two checks of the wall clock and of new events.
 const SLICE: u32 = 256;
 
 impl Run {
@@ -105,18 +106,20 @@ impl Run {
         })
     }
 
-    /// Notes which step of the lesson is open, from 0.
+    /// Records the index of the open lesson step.
     pub fn open_step(&mut self, step: usize) {
         self.step = step;
     }
 
-    /// Keeps the trail of the next record of the shown topic. This changes nothing in the run, and is in no link.
+    /// Starts tracing the path of the next record of the shown topic. This does not affect the run, and is not stored
+    /// in links.
     pub fn follow_next_record(&mut self) {
         let topic = &self.world.focus(&self.selection).topic().name;
         self.projections.system.trails.follow_next(topic);
     }
 
-    /// The step of the lesson that a moment belongs to, from 0. The open step wins over others of the same moment.
+    /// Returns the index of the lesson step that `at_us` falls in. Of several steps that start at the same time,
+    /// prefers the open one.
     fn step_at(&self, at_us: Micros) -> usize {
         let steps = &self.plan.scenario.steps;
         let last = steps.iter().rposition(|step| step.at_us <= at_us).unwrap_or(0);
@@ -128,7 +131,7 @@ impl Run {
         }
     }
 
-    /// A command as the timeline names it: `crash broker 3`.
+    /// Returns the label of a command on the timeline, such as `crash broker 3`.
     pub fn text_for(&self, command: &Command) -> String {
         let words = Words {
             names: self.world.names(),
@@ -148,7 +151,8 @@ impl Run {
         &self.plan
     }
 
-    /// The setup that the plan gives. That of the world also has what was created since.
+    /// The initial setup that results from the plan. The world's setup also includes whatever was created during the
+    /// run.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -163,7 +167,7 @@ impl Run {
         &self.world
     }
 
-    /// What is kept of the events so far.
+    /// The state derived from the events so far.
     pub fn projections(&self) -> &Projections {
         &self.projections
     }
@@ -194,7 +198,8 @@ impl Run {
         let stop = self.next_action().map_or(target, |at| at.min(target));
         let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
         let is_at_stop = self.world.run_some(stop, SLICE);
-        // An action of that moment has not been done yet, but the keyframe has it.
+        // Compare `done`, too: the keyframe includes the actions of that moment, which this run may not have executed
+        // yet.
         if let Some(same) = keyframe.filter(|same| is_at_stop && (same.at_us(), same.done) == (stop, self.done)) {
             self.world.share_memory_with(&same.world);
         }
@@ -227,17 +232,16 @@ impl Run {
         true
     }
 
-    /// Executes a command now, and adds it to the run. It is for the topic or the group that is shown.
-    /// On an error, nothing has changed.
+    /// Executes a command now for the shown topic or group, and adds it to the plan. On an error, nothing has changed.
     pub fn act(&mut self, command: Command) -> Result<(), String> {
         self.act_instead(command, 0)
     }
 
-    /// Executes a command now, and adds it to the run in place of the later actions up to `until_us`.
+    /// Executes a command now and adds it to the plan, replacing the later actions up to `until_us`.
     fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
         self.check(&command)?;
         let command = self.addressed(command);
-        // An action comes after everything else in its microsecond, so that a replay finds the same place.
+        // An action comes after everything else in its microsecond, so that a replay executes it at the same point.
         self.settle();
         let now = self.now();
         self.travel.forget_from(now);
@@ -248,7 +252,7 @@ impl Run {
         self.insert(command)
     }
 
-    /// The command for the topic or the group that is shown.
+    /// Returns the command, addressed to the shown topic or group.
     fn addressed(&self, command: Command) -> Command {
         match self.name_in_front(command.fact().scope()) {
             Some(name) => command.given_to(name),
@@ -267,7 +271,7 @@ impl Run {
         checked.map_err(|problem| problem.message)
     }
 
-    /// After a change, the person wants to see its effects, and not later commands of the scenario.
+    /// Suppresses the scenario's remaining commands, because after a change the user wants to see only its effects.
     fn hold_script(&mut self) -> Result<(), String> {
         if self.plan.has_more_script(self.now()) {
             self.insert(Command::HoldScript)?;
@@ -325,14 +329,14 @@ impl Run {
         self.replace(self.plan.unchanged())
     }
 
-    /// Lets the scenario continue beside the changes of the person.
+    /// Re-enables the scenario's scripted commands that a change by the user had suppressed, and restarts the run.
     pub fn release_script(&mut self) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         plan.actions.retain(|action| action.command != Command::HoldScript);
         self.replace(plan)
     }
 
-    /// Handles everything that is due in this microsecond, so that a replay can find the moment.
+    /// Handles everything that is due in this microsecond, so that a replay to this time reaches the same state.
     pub fn settle(&mut self) {
         let now = self.now();
         while !self.advance_to(now, || true) {}
@@ -426,7 +430,7 @@ impl Run {
     }
 }
 
-/// The commands of the scenario until then.
+/// Returns the scenario's scripted commands up to and including `now`.
 fn scripted(setup: &Setup, now: Micros) -> impl Iterator<Item = (Micros, &Command)> {
     let done = setup.commands.iter().filter(move |(at, _)| *at <= now);
     done.map(|(at, command)| (*at, command))
@@ -438,12 +442,12 @@ fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &
     commanded.unwrap_or_else(|| setting.read(setup))
 }
 
-/// What a change has done to a run.
+/// The effect of a change on a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RunChange {
-    /// The value was the same.
+    /// The change made no difference to the plan.
     None,
-    /// The running world has taken it, at this moment.
+    /// The change was applied to the running world, without a restart.
     Live,
     /// The run is at its start again, with the new plan.
     Restarted,

@@ -1,4 +1,5 @@
-//! Finds the few measures that a step is about: those that change in its clip, and did not change like that before.
+//! Finds the few metrics that a lesson step is about: those that change during its clip, and did not change like that
+//! before.
 
 use crate::units::{in_words, with_unit};
 use partitura_engine::observe::{Measure, Unit};
@@ -9,12 +10,12 @@ use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
-/// An author chooses from this number of measures at a glance.
+/// The maximum number of changes returned: as many as an author can take in at a glance.
 const MAX: usize = 8;
-/// A value up to this is a state, such as a number of brokers. Two measures can have it by chance.
+/// Values up to this describe a state, such as a number of brokers, so two metrics can be equal by chance.
 const SMALL: u64 = 12;
 
-/// A measure of the whole run that has another value after a clip.
+/// A metric of the whole run whose value changes during the clip of a lesson step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasureChange {
     /// The measure's name in files.
@@ -26,7 +27,8 @@ pub struct MeasureChange {
 }
 
 impl MeasureChange {
-    /// Plays the step. Returns the most notable changes first, and none for a step without a clip.
+    /// Plays the step, and returns the metrics that change during its clip, the most notable first. Returns none for a
+    /// step without a clip.
     pub fn in_step(setup: &Setup, step: &Step) -> Vec<Self> {
         let measures: Vec<&Measure> = Measure::all().filter(|measure| measure.allows(false, false)).collect();
         let clip_us = step.until_us() - step.at_us;
@@ -60,7 +62,8 @@ impl MeasureChange {
         changes.into_iter().take(MAX).map(|(.., change)| change).collect()
     }
 
-    /// From 0 to 1: how large the change is for its value, and how far it is from the `usual` change in that time.
+    /// Scores the change from 0 to 1, by its size relative to the value and by its deviation from the `usual` change
+    /// over that time.
     fn weight(&self, usual: f64) -> f64 {
         let change = self.after as f64 - self.before as f64;
         let surprise = ((change - usual).abs() / change.abs().max(usual.abs())).min(1.0);
@@ -68,7 +71,7 @@ impl MeasureChange {
         surprise * change.abs() / (self.before.max(self.after) as f64 + 1.0)
     }
 
-    /// `0 → 240`
+    /// Formats the change, such as `0 → 240`.
     pub fn words(&self) -> String {
         let words = |value| match Measure::named(&self.name).map_or(Unit::Count, |measure| measure.unit) {
             unit @ (Unit::Us | Unit::Bytes) => with_unit(value, unit),

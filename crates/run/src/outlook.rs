@@ -1,4 +1,4 @@
-//! What a change will lead to. A copy of the run is played out of sight until there is a result.
+//! Predicts the result of a change, by playing a clone of the run ahead in the background.
 
 use crate::Run;
 use crate::headline::Headline;
@@ -10,7 +10,7 @@ use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessF
 /// Why new partitions stay empty for minutes.
 const NEW_METADATA: &str = "The producers refresh their metadata, and only then use the new partitions";
 
-/// The same run, played ahead.
+/// A clone of the run that is played ahead in the background, to find the delayed result of a change.
 pub struct Outlook {
     run: Run,
     awaited: Awaited,
@@ -32,7 +32,8 @@ enum Awaited {
     Group,
     /// A record in the DLQ.
     DeadLetter,
-    /// The first record that goes to another partition than before, because the topic has more than that many.
+    /// The first record that goes to a new partition, or whose key moves to another one. The value is the old partition
+    /// count.
     MovedKey(u16),
 }
 
@@ -71,12 +72,13 @@ impl Awaited {
 }
 
 impl Outlook {
-    /// How far it looks ahead: a little further than the default of `metadata.max.age.ms`.
+    /// How far the clone is played ahead: a little further than the default of `metadata.max.age.ms`.
     const HORIZON_US: Micros = 310_000_000;
-    /// An earlier result is not reported.
+    /// A result that comes sooner than this after the change is not reported.
     const SOON_US: Micros = 500_000;
 
-    /// `None` if the change has no late result. `shown` has just made the change.
+    /// Starts looking ahead from `shown`, which has just executed `command`. Returns `None` if the command has no
+    /// delayed result.
     pub fn new(shown: &mut Run, command: &Command) -> Option<Self> {
         Some(Self {
             awaited: Awaited::from_command(command, shown.focus().partition_count())?,

@@ -29,7 +29,7 @@ pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl 
 /// Plays the next step of either run. The other run follows to the same time. Returns `false` if
 /// neither run has any events left.
 pub fn step(left: &mut Run, right: &mut Run) -> bool {
-    // Events that are due now come first. An earlier step on one side may have left some.
+    // The run whose next event is earlier goes first. A previous step may have left events that are due now.
     let is_rights = match (left.next_at(), right.next_at()) {
         (Some(l), Some(r)) => r < l,
         (left, _) => left.is_none(),

@@ -17,16 +17,16 @@ pub const SEED: &str = "seed";
 pub struct Action {
     /// The action's virtual time. It comes after all else in that microsecond.
     pub at_us: Micros,
-    /// The action names its topic or group, unless that is the first one.
+    /// The command, which names its topic or group unless that is the first one.
     pub command: Command,
 }
 
-/// A scenario, and the differences from it.
+/// The definition of a run: a scenario, plus the user's seed, settings and actions.
 #[derive(Debug, Clone)]
 pub struct Plan {
     /// The lesson or file that the run starts from. Plans compare it by value.
     pub scenario: Rc<Scenario>,
-    /// All randomness of the run follows from it. It is the scenario's own seed, unless the user has changed it.
+    /// The seed of all randomness in the run: the scenario's own, unless the user has changed it.
     pub seed: u64,
     /// Settings with another value than in the scenario, in the order of the catalogue.
     pub settings: Vec<(ScopedSetting, String)>,
@@ -41,7 +41,7 @@ impl PartialEq for Plan {
 }
 
 impl Plan {
-    /// With more actions, the link would not fit in an address bar.
+    /// The maximum number of actions in a plan. With more, the link would not fit in an address bar.
     pub const MAX_ACTIONS: usize = 500;
 
     /// The unchanged scenario.
@@ -105,7 +105,7 @@ impl Plan {
         } else if [Setting::MORE_TOPICS, Setting::MORE_GROUPS].contains(&scoped.setting) {
             self.forget_removed(&before);
         }
-        // A switch that goes off takes the settings with it that depend on it.
+        // Switching a feature off also drops the settings that depend on it.
         let still = self.settings_with_effect();
         let is_off = |other: &ScopedSetting| other != scoped && with_effect.contains(other) && !still.contains(other);
         self.settings.retain(|(other, _)| !is_off(other));
@@ -141,7 +141,7 @@ impl Plan {
         });
     }
 
-    /// Each group protocol refuses the settings of the other one.
+    /// Drops the group's settings that its newly chosen protocol does not accept.
     fn leave_other_protocol(&mut self, chosen: &ScopedSetting) {
         if let Ok(setup) = self.configured()
             && let Ok(group) = chosen.index(&setup)
@@ -152,7 +152,7 @@ impl Plan {
         }
     }
 
-    /// Adds an action behind those that are done. Fails if there are too many.
+    /// Inserts an action at index `done`, after the actions already executed. Fails if the plan has too many.
     pub fn insert(&mut self, done: usize, action: Action) -> Result<(), String> {
         if self.actions.len() >= Self::MAX_ACTIONS {
             return Err(format!(
@@ -164,8 +164,9 @@ impl Plan {
         Ok(())
     }
 
-    /// Whether the scenario has more commands or bursts after that moment. Only a lesson holds them back: without
-    /// steps, they are the run that the person works on.
+    /// Whether the scenario has scripted commands or bursts after `now` that a change should suppress. Always `false`
+    /// if they are already suppressed, or if the scenario has no lesson steps: then the script is the run that the user
+    /// works on.
     pub fn has_more_script(&self, now: Micros) -> bool {
         let setup = &self.scenario.setup;
         let is_held = self.actions.iter().any(|action| action.command == Command::HoldScript);
@@ -178,7 +179,8 @@ impl Plan {
         !is_held && !self.scenario.steps.is_empty() && script.any(|at| at > now)
     }
 
-    /// Leaves out the rest of the scenario after that moment. Fails if there are too many actions.
+    /// Suppresses the scenario's scripted commands after `now`, if the plan has any changes. Fails if the plan has too
+    /// many actions.
     pub fn hold_script(&mut self, done: usize, now: Micros) -> Result<(), String> {
         if self.changes() == 0 {
             self.actions.clear();
@@ -223,7 +225,8 @@ impl Plan {
     }
 }
 
-/// The scenario's setup with those settings. A challenge refuses the settings that it gives, and imposes them.
+/// Returns the scenario's setup with `settings` and `seed` applied. A challenge imposes its fixed settings, and
+/// choosing one of them is an error.
 pub fn configured(scenario: &Scenario, settings: &[(ScopedSetting, String)], seed: u64) -> Result<Setup, String> {
     let mut setup = scenario.setup.clone();
     setup.seed = seed;
@@ -236,7 +239,8 @@ pub fn configured(scenario: &Scenario, settings: &[(ScopedSetting, String)], see
     Ok(setup)
 }
 
-/// The setup with those actions in its script that create a topic or a broker, so that other actions may name it.
+/// Returns the setup with those `actions` added to its script that create a topic or a broker, so that other actions
+/// may refer to it.
 pub fn with_script<'a>(setup: &Setup, actions: impl IntoIterator<Item = &'a Action>) -> Setup {
     let creations = actions
         .into_iter()
@@ -255,8 +259,8 @@ pub(super) fn is_set_by_preset(settings: &[(ScopedSetting, String)], scoped: &Sc
     settings.iter().any(sets_it)
 }
 
-/// The scenario's setup with only the settings that have no name in front. They decide which topics and groups there
-/// are, and what those inherit.
+/// Returns the scenario's setup with only the settings that are not scoped to a named topic or group. These settings
+/// determine which topics and groups exist, and what those inherit.
 pub(super) fn unscoped(settings: &[(ScopedSetting, String)], scenario: &Scenario) -> Setup {
     let mut setup = scenario.setup.clone();
     for (setting, value) in settings.iter().filter(|(setting, _)| setting.of.is_none()) {

@@ -5,7 +5,8 @@
 use partitura_engine::base::Micros;
 use partitura_lesson::Speed;
 
-/// The speed, and whether the run plays. It holds no run.
+/// Converts the wall-clock time between animation frames to virtual time. Holds the speed and the pause state, but no
+/// run.
 #[derive(Debug, Clone)]
 pub struct Player {
     speed: Speed,
@@ -16,9 +17,10 @@ pub struct Player {
 }
 
 impl Player {
-    /// A longer pause between two frames counts as this long, so that a hidden tab does not jump.
+    /// The maximum wall-clock time that counts between two frames, so that the run does not jump after its tab was
+    /// hidden.
     pub const LONGEST_FRAME_US: u64 = 100_000;
-    /// At full speed, a frame gets this far at most, so that a run without events does not jump to the end of time.
+    /// The maximum virtual time per frame at full speed, so that a run without events does not jump to the end of time.
     pub const LONGEST_LEAP_US: Micros = 10_000_000;
 
     /// A player that is paused.
@@ -31,17 +33,17 @@ impl Player {
         }
     }
 
-    /// Virtual time in proportion to wall-clock time.
+    /// The playback speed: the ratio of virtual time to wall-clock time.
     pub fn speed(&self) -> Speed {
         self.speed
     }
 
-    /// `false` during a pause.
+    #[allow(missing_docs)] // A plain getter.
     pub fn is_playing(&self) -> bool {
         self.playing
     }
 
-    /// Applies from the next frame.
+    /// Sets the speed, starting with the next frame.
     pub fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
         self.rest = 0;
@@ -54,7 +56,8 @@ impl Player {
         self.rest = 0;
     }
 
-    /// The target of a frame at `wall_us`, if the run is at `now`; `None` during a pause.
+    /// Returns the virtual time that the frame at wall-clock time `wall_us` should reach, if the run is at `now`;
+    /// `None` during a pause.
     pub fn frame(&mut self, wall_us: u64, now: Micros) -> Option<Micros> {
         self.frame_at(self.speed, wall_us, now)
     }

@@ -1,4 +1,5 @@
-//! The five subjects in the free mode, each with one press. A preset is only settings and actions, so a link holds it.
+//! The five one-click demonstrations of the free mode. A preset consists only of settings and actions, so a link can
+//! hold it.
 
 use crate::{Action, Plan, Run};
 use partitura_engine::base::{BrokerId, Micros};
@@ -7,21 +8,22 @@ use partitura_engine::sim::{Command, ProcessState};
 use partitura_lesson::{Speed, ViewId};
 
 const SECOND: Micros = 1_000_000;
-/// By then the brokers have started, the topic exists, and the group has shared out its partitions.
+/// The time by which the brokers have started, the topic exists, and the group has assigned its partitions.
 pub(crate) const READY_US: Micros = 4 * SECOND;
-/// After the timeout of a session, an election and a catch-up take less than this.
+/// An upper bound on the time for an election and a catch-up, after a broker's session has timed out.
 const SETTLED_US: Micros = 6 * SECOND;
-/// The pile of a hot key grows for this long before its salt, and the last second of that is shown.
+/// How long the backlog of a hot key grows before the key is salted. Only the last second of that is shown.
 const HEATED_US: Micros = 4 * SECOND;
 
-/// One partition gets more than its consumer can do, and three consumers can do more than all.
+/// Settings under which one partition gets more than its consumer can process, although three consumers could handle
+/// the total.
 const HOT: [(&Setting, &str); 4] = [
     (Setting::PROCESSING_MS, "8"),
     (Setting::RATE, "220"),
     (Setting::KEYS, "hot:80"),
     (Setting::KEY, "subject"),
 ];
-/// Nothing piles up.
+/// Settings with a light, even load, under which no backlog builds up.
 const CALM: [(&Setting, &str); 4] = [
     (Setting::PROCESSING_MS, "0"),
     (Setting::RATE, "20"),
@@ -36,18 +38,18 @@ const RETRIES: [(&Setting, &str); 4] = [
 ];
 
 partitura_format::table! {
-    /// Something to try, with the text of its button and a sentence about what it sets up.
+    /// A one-click demonstration of the free mode, with its button label and a sentence about what it sets up.
     pub enum Preset: [&'static str; 2] {
-        /// A pile grows in one partition.
+        /// A hot key builds up a backlog in one partition.
         HotKey = ["Make a key hot", "One key now has 80 % of all records. Its consumer cannot keep up."],
-        /// That pile drains.
+        /// Salting the hot key drains its backlog.
         Salt = ["Salt it", "The hot key gets a random suffix, so its records go to several partitions."],
         /// Acknowledged records are lost.
         Crash = [
             "Crash a leader at the worst moment",
             "With acks=1, the leader acknowledges records while it is cut off from its followers. Then it dies."
         ],
-        /// The record passes two retry topics, and ends in the dead letters.
+        /// A poison pill passes through two retry topics, and ends in the DLQ.
         BadRecord = ["Send a poison pill",
             "This record always fails. It passes two retry topics, and ends in the DLQ."],
         /// The same crash with `acks=1` and with `acks=all`.
@@ -57,21 +59,21 @@ partitura_format::table! {
     }
 }
 
-/// How a preset is played.
+/// The plans of a preset, with the time span and speed at which they are played.
 #[derive(Clone)]
 pub(crate) struct PresetPlans {
     pub(crate) left: Plan,
     pub(crate) right: Option<Plan>,
     pub(crate) from_us: Micros,
     pub(crate) speed: Speed,
-    /// A fast run pauses here, with its effect in view.
+    /// The time at which a fast-playing preset pauses to show its effect; `None` if it plays on.
     pub(crate) until_us: Option<Micros>,
-    /// The settings that have another value than before: `acks=1`.
+    /// Labels of the settings that the preset has changed, such as `acks=1`.
     pub(crate) changes: Vec<String>,
 }
 
 impl Preset {
-    /// The view that shows its effect.
+    /// The view that shows the preset's effect.
     pub fn view(self) -> ViewId {
         match self {
             Self::HotKey | Self::Salt | Self::BadRecord => ViewId::Flow,
@@ -79,7 +81,8 @@ impl Preset {
         }
     }
 
-    /// Continues the run at that moment, for its first topic and group. Fails if a setting of the person forbids it.
+    /// Builds the plans that continue the run from `now` with this preset, for its first topic and group. Fails if one
+    /// of the user's settings conflicts with the preset.
     pub(crate) fn plans(self, run: &Run, now: Micros) -> Result<PresetPlans, String> {
         let mut script = Script::with_whole_cluster(run, now)?;
         let (mut from_us, mut until_us) = (script.at_us, None);
@@ -124,7 +127,8 @@ impl Preset {
 }
 
 impl PresetPlans {
-    /// Crashes a broker at the worst moment, with the settings that the run has.
+    /// Builds the plan that cuts `broker` off from the other brokers and crashes it a second later, without changing
+    /// any setting.
     pub(crate) fn for_crash(run: &Run, now: Micros, broker: BrokerId) -> Result<Self, String> {
         let (mut script, id) = (Script::new(run, now), run.world().names().brokers.of(broker));
         let from_us = script.at_us;
@@ -137,7 +141,7 @@ fn failover_us(run: &Run) -> Micros {
     run.setup().controller.broker_session_timeout_us + SETTLED_US
 }
 
-/// A plan that grows at its end.
+/// A builder that appends settings and actions to a run's plan.
 struct Script<'r> {
     run: &'r Run,
     plan: Plan,
@@ -157,7 +161,8 @@ impl<'r> Script<'r> {
         }
     }
 
-    /// Begins with three of each part. What is down or cut off comes back first.
+    /// Starts a script that first ensures at least three brokers, replicas, partitions and consumers, and recovers
+    /// whatever is down or cut off.
     fn with_whole_cluster(run: &'r Run, now: Micros) -> Result<Self, String> {
         let mut script = Self::new(run, now);
         for setting in [
@@ -201,9 +206,10 @@ impl<'r> Script<'r> {
         Ok(())
     }
 
-    /// Adds two actions, a second apart, and heals the network. Returns the moment by which the failover is over.
+    /// Adds the action `cut`, and a second later `crash` and a heal of the network. Returns the time by which the
+    /// failover is over.
     fn crash_after_cut(&mut self, cut: &str, crash: &str) -> Result<Micros, String> {
-        // On a healthy network the followers get a record as early as its producer gets the answer.
+        // Without the cut, the followers would get a record as soon as its producer gets the response.
         self.act(parse_action(cut)?)?;
         self.at_us += SECOND;
         self.act(parse_action(crash)?)?;
@@ -211,7 +217,8 @@ impl<'r> Script<'r> {
         Ok(self.at_us + failover_us(self.run))
     }
 
-    /// The script alone, from that moment on. It plays fast if it has an end.
+    /// Converts the script to a single run that plays from `from_us`: fast if it stops at `until_us`, else in real
+    /// time.
     fn played(self, from_us: Micros, until_us: Option<Micros>) -> PresetPlans {
         PresetPlans {
             left: self.plan,

@@ -1,16 +1,16 @@
-//! What the brokers know of one real client, in words.
+//! Summarises as text what the brokers know about one real client.
 
 use partitura_engine::sim::ExternalClientReport;
 use partitura_format::{counted, seconds_rounded};
 
-/// A shorter wait for an acknowledgement is the usual work of a healthy cluster.
+/// The shortest wait for an acknowledgement that is reported. Shorter waits are normal in a healthy cluster.
 const NOTABLE_MS: u64 = 200;
 
-/// Such as `wrote 30 records, could not write for at most 8.2 s`.
+/// Summarises a real client's activity, such as `wrote 30 records, could not write for at most 8.2 s`.
 #[must_use]
 pub fn summary(client: &ExternalClientReport) -> String {
     let (seconds, mut parts) = (|ms: u64| seconds_rounded(ms * 1_000), Vec::new());
-    // What it has sent includes its retries, so the acknowledgements say more.
+    // The sent count includes retries, so the acknowledged count is more meaningful.
     if client.acknowledged > 0 {
         parts.push(format!("wrote {}", counted(client.acknowledged, "record")));
     } else if client.sent > 0 {

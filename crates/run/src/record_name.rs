@@ -7,12 +7,12 @@ use partitura_lesson::{Scenario, Target};
 pub struct RecordName {
     /// What the record is about, as text: `match-7`.
     pub subject: String,
-    /// Number within the subject, from 1.
+    /// The record's sequence number within its subject, from 1.
     pub sequence: u32,
 }
 
 impl RecordName {
-    /// Reads the form of links: `match-7:12`.
+    /// Parses a record name as links write it, such as `match-7:12`.
     pub fn parse(text: &str) -> Result<Self, String> {
         let read = || {
             let (subject, sequence) = text.rsplit_once(':')?;
@@ -32,7 +32,7 @@ impl RecordName {
             .collect()
     }
 
-    /// `None` if the target is no record.
+    /// Returns the record that a lesson step points at, or `None` if the target is not a record.
     pub fn from_target(target: &Target) -> Option<Self> {
         match target {
             Target::Record(subject, sequence) => Some(Self {
@@ -43,12 +43,12 @@ impl RecordName {
         }
     }
 
-    /// The form of links, which [`RecordName::parse`] reads.
+    /// Formats the name for a link, in the form that [`RecordName::parse`] reads.
     pub fn to_link(&self) -> String {
         format!("{}:{}", self.subject, self.sequence)
     }
 
-    /// `match-7 #12`
+    /// Formats the name for display, such as `match-7 #12`.
     pub fn words(&self) -> String {
         format!("{} #{}", self.subject, self.sequence)
     }

@@ -12,10 +12,11 @@ use tiny_sort::stable::sort_by_key;
 const AFTERMATH_US: Micros = 15_000_000;
 
 impl Plan {
-    /// The scenario that plays this run without any change. It has no steps and no variants, because their texts
-    /// describe another run. Fails with a message if the run cannot be played.
+    /// Converts the plan to a scenario that plays the same run with no further changes. The scenario has no steps and
+    /// no variants, because their texts describe another run. Fails with a message if the run cannot be played.
     ///
-    /// A script acts first in its microsecond, and a person last. So the digest can differ from that of the plan.
+    /// A scripted command comes first in its microsecond, and a user's action last. So the digest can differ from that
+    /// of the plan.
     pub fn scripted(&self) -> Result<Scenario, String> {
         let mut scenario = Scenario::clone(&self.scenario);
         let mut setup = self.setup()?;
@@ -39,8 +40,8 @@ impl Plan {
         Ok(scenario)
     }
 
-    /// The file of [`Plan::scripted`], and the number of records that it lacks. A record that was sent by hand becomes
-    /// an event of the script, and an event needs a key.
+    /// Returns [`Plan::scripted`] as TOML, and the number of manually sent records that the file cannot hold. Such a
+    /// record becomes a scripted event, which needs a key and cannot name a partition.
     pub fn to_file(&self) -> Result<(String, usize), String> {
         let mut scenario = self.scripted()?;
         let (setup, mut lacking) = (&mut scenario.setup, 0);

@@ -14,7 +14,7 @@ impl Side {
     /// Both sides, the left one first.
     pub const ALL: [Side; 2] = [Side::Left, Side::Right];
 
-    /// The name at the start of a line.
+    /// The side's capitalised name, for the start of a line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -23,7 +23,7 @@ impl Side {
         }
     }
 
-    /// The name within a sentence and in ids for tests.
+    /// The side's lower-case name, for use inside a sentence and in test ids.
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -113,7 +113,7 @@ impl<T> Sides<T> {
         Side::ALL.into_iter().filter_map(|side| Some((side, self.get(side)?)))
     }
 
-    /// Another value for each side.
+    /// Applies `to` to the value of each side.
     #[must_use]
     pub fn map<U>(&self, to: impl Fn(&T) -> U) -> Sides<U> {
         Sides {

@@ -4,12 +4,13 @@ use partitura_engine::base::Micros;
 
 const SECOND: Micros = 1_000_000;
 
-/// Possible lengths: round times, so that the length changes seldom.
+/// The possible lengths of the timeline, in seconds. They are round times, so that the length rarely changes.
 const SPANS_S: [Micros; 22] = [
     10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 240, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 21_600, 86_400,
 ];
 
-/// Up to `planned`, and after that a little more than `now`.
+/// Returns the length of the timeline: a round time that covers `planned`, or a little more than `now` once the run has
+/// passed that.
 pub(super) fn span(now: Micros, planned: Micros) -> Micros {
     let least = if now < planned {
         planned
@@ -23,11 +24,11 @@ pub(super) fn span(now: Micros, planned: Micros) -> Micros {
     least.div_ceil(day) * day
 }
 
-/// The moment at a place from 0 to 1, in whole milliseconds. It stays before the moment at which the timeline grows:
-/// otherwise the timeline would run away from a finger at its end.
+/// Converts a position from 0 to 1 on the timeline to a time, rounded to whole milliseconds. The result stays below the
+/// time at which the timeline grows, because otherwise a drag to its end would keep extending it.
 pub(super) fn moment_at(place: f64, span: Micros, planned: Micros) -> Micros {
     let last = (span / 51 * 50).max(planned.saturating_sub(1));
-    // A cast of a float stops at 0, also for NaN.
+    // The cast saturates: negative values and NaN become 0.
     ((place * span as f64 + 500.0) as Micros).min(last) / 1_000 * 1_000
 }
 

@@ -2,14 +2,15 @@
 
 use partitura_lesson::Speed;
 
-/// In thousandths of real time, the slowest first. After them comes full speed.
+/// The speeds of the slider's stops, in thousandths of real time, the slowest first. Full speed follows as the last
+/// stop.
 const STOPS: [u32; 13] = [
     10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
 ];
 /// The last stop of the slider, which is full speed. Stops count from 0.
 pub const LAST: usize = STOPS.len();
 
-/// The nearest stop on the logarithmic axis.
+/// Returns the index of the slider stop that is nearest to `speed` on the logarithmic axis.
 pub fn notch(speed: Speed) -> usize {
     let Speed::Permille(permille) = speed else {
         return LAST;
@@ -25,17 +26,17 @@ pub fn at_notch(notch: usize) -> Speed {
     STOPS.get(notch).map_or(Speed::Max, |stop| Speed::Permille(*stop))
 }
 
-/// One stop faster; full speed stays.
+/// Returns the speed one slider stop faster, or full speed if there is none.
 pub fn faster(speed: Speed) -> Speed {
     at_notch(notch(speed) + 1)
 }
 
-/// One stop slower; the slowest stays.
+/// Returns the speed one slider stop slower, or the slowest if there is none.
 pub fn slower(speed: Speed) -> Speed {
     at_notch(notch(speed).saturating_sub(1))
 }
 
-/// For screen readers: `1/20 of real time`.
+/// Describes a speed for screen readers, such as `1/20 of real time`.
 pub fn spoken(speed: Speed) -> String {
     let written = speed.to_string();
     match speed {

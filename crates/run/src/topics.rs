@@ -34,7 +34,7 @@ impl Run {
         }
     }
 
-    /// Shows another topic or group. The run restarts for that, because its account is that of one of each.
+    /// Shows another topic or group. This restarts the run, because its projections cover only one topic and one group.
     pub fn select(&mut self, selection: &Selection) -> RunChange {
         let setup = self.world.setup();
         let is_same = selection.find(setup) == self.selection.find(setup);
@@ -63,8 +63,9 @@ impl Run {
         }
     }
 
-    /// The name that a change needs, so that it is only for what is shown. Among several topics, the first needs one,
-    /// too: a setting without a name is for all of them.
+    /// Returns the topic or group name that must prefix a setting or action to limit it to what is shown, or `None` if
+    /// none is needed. With several topics, the first needs its name, too, because a setting without a name applies to
+    /// all of them.
     pub fn name_in_front(&self, scope: Scope) -> Option<&str> {
         let focus = self.focus();
         match scope {
@@ -74,10 +75,10 @@ impl Run {
         }
     }
 
-    /// The setting of the topic or the group that is shown.
+    /// Returns `setting`, scoped to the topic or the group that is shown.
     pub fn scoped(&self, setting: &'static Setting) -> ScopedSetting {
         let scope = setting.scope();
-        // A value that was set with the name of the first one would win over one without a name.
+        // If the first topic or group has its own value, that would override a value set without a name.
         let first = || {
             setting
                 .is_overridden(&self.setup, 0)

@@ -1,7 +1,7 @@
-//! Jumps in time, and the work in spare time that makes them fast.
+//! Seeking in time, and the idle-time work that makes it fast.
 //!
-//! A *scout* is a copy of the run that plays ahead out of sight, and leaves keyframes. After a jump, another copy
-//! plays the older events again, because a keyframe does not have them.
+//! A *scout* is a clone of the run that plays ahead in the background, and leaves keyframes. After a seek, another
+//! clone replays the earlier events, because a keyframe does not contain them.
 
 use crate::heap::weigh;
 use crate::keyframes::{Keyframe, Keyframes};
@@ -10,7 +10,7 @@ use crate::{Projections, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
-/// What a run keeps for jumps.
+/// The state that makes seeking in a run fast: its keyframes, and the clones of the run that play in the background.
 #[derive(Default)]
 pub(super) struct Travel {
     pub(super) keyframes: Keyframes,
@@ -21,7 +21,7 @@ pub(super) struct Travel {
 }
 
 impl Travel {
-    /// Drops what was played from that moment on, because the run is another one from there.
+    /// Drops the keyframes from `at_us` on, where a changed run diverges, and discards the background clones.
     pub(super) fn forget_from(&mut self, at_us: Micros) {
         self.keyframes.forget_from(at_us);
         (self.scout, self.recall, self.scouted_us) = (None, None, 0);
@@ -29,7 +29,7 @@ impl Travel {
 }
 
 impl Run {
-    /// Keeps keyframes for a timeline of that length. `runs` share the memory.
+    /// Keeps keyframes for a timeline of length `span`. The memory budget is divided among `runs` runs.
     pub(super) fn keep_keyframes(&mut self, span: Micros, runs: usize) {
         self.travel.keyframes.allow(Keyframes::MAX_BYTES / runs, span);
     }
@@ -39,12 +39,12 @@ impl Run {
         self.travel.keyframes.bytes()
     }
 
-    /// Back to the start. The actions will be repeated at their times.
+    /// Goes back to the start of the run. The actions will be replayed at their times.
     pub fn restart(&mut self) {
         self.resume(self.state_at(None));
     }
 
-    /// Goes to the last keyframe up to that moment, unless the run is nearer to the moment already.
+    /// Jumps to the last keyframe at or before `to`, unless playing on from the current time gets there sooner.
     pub(super) fn leap(&mut self, to: Micros) {
         let keyframe = self.travel.keyframes.split(to).0.last();
         if to < self.now() || keyframe.is_some_and(|keyframe| keyframe.at_us() > self.now()) {
@@ -52,14 +52,15 @@ impl Run {
         }
     }
 
-    /// The last moment that is known to come before the next such landmark.
+    /// Returns the latest time that the keyframes show to be before the next occurrence of `landmark`, or the current
+    /// time if none does.
     pub(super) fn quiet_until(&self, landmark: Landmark) -> Micros {
         let later = self.travel.keyframes.split(self.now()).1.iter();
         let quiet = later.take_while(|keyframe| keyframe.projections.landmarks.last(landmark) <= Some(self.now()));
         quiet.last().map_or(self.now(), Keyframe::at_us)
     }
 
-    /// A copy that continues from this moment.
+    /// Returns a clone of the run that continues from this moment.
     pub(super) fn fork(&mut self) -> Self {
         let state = self.keyframe();
         self.copy_with(state)
@@ -70,7 +71,7 @@ impl Run {
         self.travel.scouted_us.max(self.now()) < until
     }
 
-    /// Plays one slice ahead, towards that moment. Returns whether there is more to play.
+    /// Advances the scout by one slice towards `until`, to create keyframes. Returns whether there is more to play.
     pub(super) fn scout(&mut self, until: Micros) -> bool {
         if !self.has_to_scout(until) {
             return false;
@@ -93,12 +94,12 @@ impl Run {
         !is_there
     }
 
-    /// Whether events are missing that the run would have without a jump.
+    /// Whether the trace lacks earlier events because the run has jumped to a keyframe.
     pub(super) fn lacks_events(&self) -> bool {
         self.world.trace().missing().is_some()
     }
 
-    /// Plays one slice of the missing events again, and adds all of them after the last slice.
+    /// Replays one slice of the events that a jump has skipped. After the last slice, adds them all to the trace.
     pub(super) fn recall(&mut self) {
         let Some(missing) = self.world.trace().missing() else {
             return;
@@ -130,7 +131,7 @@ impl Run {
         }
     }
 
-    /// A copy of a keyframe, or else the start of the run.
+    /// Returns a clone of `keyframe`, or the initial state of the run if it is `None`.
     fn state_at(&self, keyframe: Option<&Keyframe>) -> Keyframe {
         Keyframe {
             world: keyframe.map_or_else(|| World::new(&self.setup), |keyframe| keyframe.world.clone()),

@@ -4,7 +4,7 @@
 use crate::Side;
 use tiny_sort::stable::sort_by;
 
-/// A part of the page that Yew draws again.
+/// A part of the page that is due to be re-rendered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DuePart {
     /// The picture of the left or the right run.
@@ -20,23 +20,23 @@ pub enum DuePart {
 /// How the run moves in a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Motion {
-    /// The run stands still.
+    /// The run is paused.
     #[default]
     Resting,
-    /// The run moves at its speed.
+    /// The run plays at the chosen speed.
     Playing,
-    /// The run is on its way to a moment, as fast as it can.
+    /// The run is seeking to a moment, as fast as it can.
     Seeking,
 }
 
 /// How often each picture is drawn while the run moves.
 const EVERY_MS: f64 = 100.0;
-/// How often the controls are drawn while the run moves. They are words and numbers, which cannot be read faster.
+/// How often the controls are drawn while the run moves. They show text and numbers, which cannot be read any faster.
 const CONTROLS_EVERY_MS: f64 = 200.0;
-/// How often the whole page is drawn during a seek. Drawing takes the time that the seek needs.
+/// How often the whole page is drawn during a seek. This is rare, because drawing slows the seek down.
 const SEEKING_EVERY_MS: f64 = 2_000.0;
 
-/// When each part was drawn last.
+/// Schedules the redraws of the page's parts, based on when each was last drawn.
 #[derive(Debug, Default)]
 pub struct Turns {
     left_ms: f64,
@@ -47,8 +47,8 @@ pub struct Turns {
 }
 
 impl Turns {
-    /// The part whose turn it is in this frame. It is the one that is most overdue, so that even a slow machine
-    /// shows all parts.
+    /// Returns the part to redraw in this frame, or `None` if none is due. Picks the most overdue part, so that even a
+    /// slow machine shows all parts.
     pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
         use Motion::{Playing, Resting, Seeking};
         match (std::mem::replace(&mut self.motion, motion), motion) {
@@ -61,7 +61,7 @@ impl Turns {
             (before, _) => {
                 (self.left_ms, self.right_ms) = (wall_ms, wall_ms);
                 (self.controls_ms, self.progress_ms) = (wall_ms, wall_ms);
-                // A run at rest begins to seek after a change, and that has drawn the page.
+                // A paused run starts to move only after a change, which has already redrawn the page.
                 (before != Resting).then_some(DuePart::All)
             }
         }
@@ -88,7 +88,7 @@ impl Turns {
     }
 }
 
-/// The times of the last frames, in milliseconds.
+/// The durations of the most recent frames, in milliseconds.
 #[derive(Debug, Clone, Default)]
 pub struct FrameTimes {
     ring: Vec<f32>,
@@ -96,7 +96,7 @@ pub struct FrameTimes {
 }
 
 impl FrameTimes {
-    /// Ten seconds.
+    /// The number of frames kept: ten seconds at 60 frames per second.
     pub const KEPT: usize = 600;
 
     /// Adds a frame. Beyond [`FrameTimes::KEPT`] frames, it replaces the oldest.
@@ -109,7 +109,7 @@ impl FrameTimes {
         }
     }
 
-    /// The time that 95 of 100 frames stay within.
+    /// The 95th percentile of the frame durations, in milliseconds; `None` if there are no frames yet.
     pub fn p95(&self) -> Option<f32> {
         let mut sorted = self.ring.clone();
         sort_by(&mut sorted, f32::total_cmp);

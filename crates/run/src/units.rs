@@ -1,9 +1,10 @@
-//! The values of measures, each in the words of its unit.
+//! Formats the values of metrics with their units.
 
 use partitura_engine::observe::Unit;
 use partitura_format::{bytes_down, grouped, percent_rounded, ratio_rounded, seconds_rounded, time_down};
 
-/// A [reading](partitura_engine::observe::Readings::get) in few metrics, with its unit: `2.85 s`, `12.5 kB`, `2.41×`.
+/// Formats a [reading](partitura_engine::observe::Readings::get) in few digits, with its unit: `2.85 s`, `12.5 kB`,
+/// `2.41×`.
 #[must_use]
 pub fn with_unit(reading: u64, unit: Unit) -> String {
     match unit {

@@ -30,7 +30,7 @@ impl Column {
         self.cells.iter().flatten().map(String::as_str)
     }
 
-    /// Returns whether `is` holds for at least three of four values. The rest may come from broken rows.
+    /// Returns whether `is` holds for at least three quarters of the values. The rest may come from malformed rows.
     pub(super) fn is_mostly(&self, is: impl Fn(&str) -> bool) -> bool {
         let (count, all) = self
             .texts()
@@ -38,7 +38,7 @@ impl Column {
         count > 0 && count * 4 >= all * 3
     }
 
-    /// Counts the different values, and all values.
+    /// Returns the number of distinct values and the total number of values.
     pub(super) fn distinct(&self) -> (usize, usize) {
         (distinct(self.texts()).len(), self.texts().count())
     }
@@ -57,8 +57,8 @@ pub(super) fn is_number(text: &str) -> bool {
     text.parse::<i64>().is_ok() || is_weight(DecimalMark::Point) || is_weight(DecimalMark::Comma)
 }
 
-/// Reads the columns of a file in this format, and returns them with whether there is a header. If `has_header` is
-/// `None`, the contents decide.
+/// Reads the columns of a file in `format`, and also returns whether the file has a header. If `has_header` is `None`,
+/// the contents decide.
 pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) -> (Vec<Column>, bool) {
     let (rows, names): (Vec<Vec<String>>, Vec<FieldKind>) = match format {
         Format::JsonLines => return (of_json(start.lines()), false),
@@ -93,7 +93,7 @@ pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) 
     ((0..widest.min(MAX_FIELDS)).map(column).collect(), has_header)
 }
 
-/// Cuts the records that fit a pattern into their fields.
+/// Splits the records that match `pattern` into their fields.
 fn of_pattern(start: &Start, pattern: &Pattern, has_header: Option<bool>) -> Vec<Vec<String>> {
     let count = pattern.fields().len();
     let mut rows = PatternRows::new(pattern.clone());

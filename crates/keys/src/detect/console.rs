@@ -4,7 +4,7 @@ use super::skeleton::{JSON, is_mark, marks_in_front};
 use crate::pattern::{FieldKind, NO_HEADERS, Pattern};
 use tiny_sort::stable::sort;
 
-/// The names in front of the fields, in the order of the output. A timestamp has its name in its own text.
+/// The labels that precede the fields, in output order. A timestamp's label is part of the field itself.
 const NAMES: [(&str, FieldKind); 7] = [
     ("CreateTime:", FieldKind::Timestamp),
     ("LogAppendTime:", FieldKind::Timestamp),
@@ -92,8 +92,8 @@ fn separator_after(fields: usize, separator: &str) -> String {
     }
 }
 
-/// Finds the separator at the start of a text. A key may begin with a mark, too, so only the marks that occur again
-/// belong to the separator.
+/// Finds the separator at the start of `text`. A key may begin with punctuation too, so only punctuation that occurs
+/// again later counts as the separator.
 fn first_marks(text: &str) -> &str {
     let (marks, rest) = text.split_at(text.find(|char| !is_mark(char)).unwrap_or(text.len()));
     let ends = marks.char_indices().map(|(at, char)| at + char.len_utf8()).rev();
@@ -102,7 +102,7 @@ fn first_marks(text: &str) -> &str {
     again.or(in_front).unwrap_or(marks)
 }
 
-/// Finds out which fields without a name there are: headers, key and value.
+/// Detects which of the unlabelled fields the records have: headers, key and value.
 fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
     let with_json = rests.iter().filter(|rest| rest.ends_with(JSON));
     let is_json = with_json.clone().count() * 2 > rests.len();

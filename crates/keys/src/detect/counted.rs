@@ -16,7 +16,8 @@ struct Counted<'a> {
     rest: &'a str,
 }
 
-/// Returns the format of lines that `uniq -c` counted, or of keys with their count behind them in descending order.
+/// Detects the output of `uniq -c`, or keys followed by their counts in descending order. `None` if the file is
+/// neither.
 pub(super) fn format(start: &Start) -> Option<Format> {
     in_front(start).or_else(|| behind(start)).map(Format::Pattern)
 }
@@ -55,7 +56,7 @@ fn in_front(start: &Start) -> Option<Pattern> {
     Pattern::parse(&["%c ", &inside].concat()).ok()
 }
 
-/// Recognises `cart-1 16`: the count is behind the key.
+/// Recognises lines with the count after the key, such as `cart-1 16`.
 fn behind(start: &Start) -> Option<Pattern> {
     let counted = start.lines().map(|line| {
         let (key, count) = line.rsplit_once(' ')?;

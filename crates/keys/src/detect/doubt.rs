@@ -4,10 +4,10 @@ use super::column::{Column, is_number};
 use super::{names, numbers};
 use crate::layout::{DecimalMark, Layout};
 
-/// An assumption behind a guess, and the other way to read the file.
+/// An ambiguity in a guessed layout: the assumption made, and the alternative reading of the file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Doubt {
-    /// The question to ask if both ways are about equally likely: `are the quotes part of the key?`
+    /// The question to ask the user if both readings are about equally likely: `are the quotes part of the key?`
     pub ask: Option<&'static str>,
     /// The assumption, in a line: `“null” means no key`.
     pub assumed: String,
@@ -17,7 +17,7 @@ pub struct Doubt {
     pub layout: Layout,
 }
 
-/// Returns the doubt about a file with a single text for each record. That text is mostly the value, not the key.
+/// Returns the ambiguity of a file with a single field per record. That field is usually the value, not the key.
 pub(super) fn no_key(layout: &Layout) -> Doubt {
     Doubt {
         ask: Some("is this the key, or the value?"),
@@ -30,7 +30,7 @@ pub(super) fn no_key(layout: &Layout) -> Doubt {
     }
 }
 
-/// Finds out the decimal mark of the weights, and returns what is uncertain about the weights.
+/// Detects the decimal mark of the weights and sets it in `layout`. Returns the ambiguity about the weights, if any.
 pub(super) fn of_weight(columns: &[Column], layout: &mut Layout) -> Option<Doubt> {
     let weight = columns
         .iter()

@@ -34,7 +34,7 @@ impl<'a> Written<'a> {
         }
     }
 
-    /// Finds out how the keys are written and changes the layout accordingly. Returns the most important doubt.
+    /// Detects how the keys are written and updates `layout` accordingly. Returns the most important ambiguity.
     pub(super) fn read_into(&self, layout: &mut Layout) -> Option<Doubt> {
         let missing = self.missing(layout);
         let quotes = self.quotes(layout);

@@ -38,7 +38,7 @@ impl From<Format> for Found {
     }
 }
 
-/// Returns the doubt that each whole line could be a key.
+/// Returns an ambiguity whose alternative reading is that each whole line is a key.
 fn or_a_list(assumed: String) -> Option<FormatDoubt> {
     Some(FormatDoubt {
         ask: None,
@@ -99,7 +99,8 @@ impl Found {
 }
 
 impl Found {
-    /// Returns columns, or a list of keys that contain the separator, such as `eu|42`. Such keys repeat as whole lines.
+    /// Chooses between columns and a list of keys that contain the separator, such as `eu|42`. Such keys repeat as
+    /// whole lines.
     fn or_the_lines(start: &Start, format: Format, lines: &[&str]) -> Self {
         let different = distinct(lines.iter().copied());
         let come_again = lines.len() > 3 && different.len() * 2 <= lines.len();
@@ -113,7 +114,7 @@ impl Found {
             "the whole line is the key".to_owned(),
             "one of the columns is the key".to_owned(),
         );
-        // Commas mostly separate columns; bars also join the parts of a key.
+        // Commas usually separate columns, whereas `|` often joins the parts of a key.
         let is_list = !matches!(format, Format::Delimited(b',' | b';'));
         let (assumed, otherwise) = if is_list { (line, column) } else { (column, line) };
         let (format, other) = if is_list {

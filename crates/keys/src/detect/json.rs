@@ -115,7 +115,7 @@ fn list_inside(text: &str) -> Option<u8> {
     None
 }
 
-/// The values that are rows, inside `depth` brackets.
+/// Returns the JSON values that form the rows of `text`, nested inside `depth` brackets.
 pub(super) fn values(text: &str, depth: u8) -> impl Iterator<Item = &str> {
     let begin = match depth {
         0 => Some(0),

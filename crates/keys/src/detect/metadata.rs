@@ -1,11 +1,12 @@
-//! The meaning of numbers without a name: timestamp, partition or offset.
+//! Infers the meaning of unnamed numeric columns: timestamp, partition or offset.
 
 use super::column::{Column, is_number};
 use super::form::is_null;
 use crate::pattern::FieldKind;
 use crate::placed::is_placed;
 
-/// Finds the meaning of each column of numbers; `None` for other columns.
+/// Infers the kind of each unnamed numeric column. The entry is `None` for other columns, and where the kind is
+/// unclear.
 pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     let is_unnamed = |column: &Column| match column.what {
         None => column.name.starts_with("column "),
@@ -36,7 +37,7 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     found
 }
 
-/// Finds the meaning of each column of numbers. `keys` has the text of each row that may be the key.
+/// Infers the kind of each numeric column, where possible. `keys` holds the candidate key of each row.
 pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<FieldKind>> {
     let mut found: Vec<Option<FieldKind>> = columns
         .iter()

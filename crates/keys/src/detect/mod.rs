@@ -34,25 +34,25 @@ const MAX_SAMPLES: usize = 5;
 /// The largest length of a sample, in characters.
 const SAMPLE_CHARS: usize = 40;
 
-/// A field that rows seem to have.
+/// A field detected in the rows of a file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct FieldGuess {
-    /// The place of the field in a row.
+    /// The location of the field in a row.
     pub field: Field,
     /// The name in the header, or the JSON path. Without a name it is `column 3`, and `key` in a list.
     pub name: String,
-    /// Some of its values, shortened.
+    /// A few sample values of the field, shortened.
     pub samples: Vec<String>,
 }
 
 /// The guessed layout of a file. A person can change all of it.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Guess {
-    /// The layout. Its fields are among `fields`.
+    /// The guessed layout, whose fields are among `fields`.
     pub layout: Layout,
     /// The fields to choose from.
     pub fields: Vec<FieldGuess>,
-    /// The most important doubt about the layout; `None` if there is none.
+    /// The most important ambiguity in the layout; `None` if there is none.
     pub doubt: Option<Doubt>,
 }
 
@@ -66,7 +66,7 @@ pub fn detect(start: &[u8]) -> Guess {
         doubt,
     } = Found::in_start(&start);
     let mut guess = guess(&start, format, has_header);
-    // A question is more important than an assumption.
+    // An ambiguity that needs a question to the user outranks one that only states an assumption.
     let is_open = |doubt: &FormatDoubt| {
         guess
             .doubt
@@ -150,7 +150,7 @@ fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
     guess
 }
 
-/// Completes a layout with how its fields are written.
+/// Completes `layout` by guessing the key's form (null marker, quotes, encoding) and the decimal mark of the weights.
 fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let column = |field: &Field| columns.iter().find(|column| column.field == *field);
     let (key, partition) = (column(&layout.key), layout.partition.as_ref().and_then(column));

@@ -1,4 +1,4 @@
-//! The meaning of a field's name.
+//! Infers the meaning of a field from its name.
 
 /// Names of weights, the most likely first.
 const WEIGHTS: [&str; 26] = [
@@ -79,7 +79,7 @@ fn last_word(name: &str) -> String {
     words(name).pop().unwrap_or_default()
 }
 
-/// Returns whether this is a usual name of a column.
+/// Returns whether `name` is a common column name.
 pub(super) fn is_usual(name: &str) -> bool {
     let word = last_word(name);
     [&KEYS[..], &TIMES, &WEIGHTS, &OTHERS]

@@ -3,8 +3,8 @@
 use crate::import::parse_weight;
 use crate::layout::{DecimalMark, Format};
 
-/// Returns the decimal mark of these numbers. If no number decides, also returns one that has a different meaning with
-/// each mark.
+/// Detects the decimal mark of the numbers in `texts`. If the mark stays uncertain, also returns a number whose value
+/// depends on it.
 pub(super) fn decimal_mark<'a>(
     texts: impl Iterator<Item = &'a str>,
     format: &Format,

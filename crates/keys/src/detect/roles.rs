@@ -1,4 +1,4 @@
-//! The columns with the key, the weight, the time and the partition.
+//! Detects which columns hold the key, the weight, the timestamp and the partition.
 
 use super::column::{Column, is_number};
 use super::{metadata, names};
@@ -6,7 +6,7 @@ use crate::import::parse_timestamp;
 use crate::layout::Field;
 use crate::pattern::FieldKind;
 
-/// The place of each of these columns.
+/// The column indices of the key, the weight, the timestamp and the partition.
 #[derive(Debug, Default)]
 pub(super) struct Roles {
     pub(super) key: Option<usize>,
@@ -53,7 +53,7 @@ impl Roles {
         };
         let partition = numbered(FieldKind::Partition).or_else(|| named(names::is_partition));
         let offset = numbered(FieldKind::Offset).or_else(|| named(names::is_offset));
-        // Each record counts 1, even if its value contains numbers.
+        // If the rows are Kafka records, each has weight 1, even if its value contains numbers.
         let has = |is: fn(&str) -> bool| columns.iter().any(|column| is(&column.name));
         let is_record = partition.is_some() && offset.is_some() || has(names::is_key) && has(names::is_in_value);
         // The columns that can still have another role.
@@ -138,7 +138,7 @@ fn key_score(column: &Column) -> usize {
     if named != 1 {
         return 2 * named;
     }
-    // Without a telling name, a key is a text that is not JSON. Without any name, it is a value that repeats.
+    // If the name gives no hint, prefer text that is not JSON. If the column has no name, prefer values that repeat.
     let (distinct, all) = column.distinct();
     let is_text = column.texts().any(|text| !is_number(text));
     let is_json = column.is_mostly(|text| text.starts_with(['{', '[']) && text.contains('"'));

@@ -6,8 +6,8 @@ use serde::de::IgnoredAny;
 /// The replacement for a JSON object or list.
 pub(super) const JSON: &str = "{}";
 
-/// The limit for the search after brackets that do not begin a JSON value, in bytes. Each such bracket costs a search
-/// through the text behind it.
+/// The budget, in bytes, for scanning after brackets that turn out not to start a JSON value. Each such bracket costs a
+/// scan of the text that follows it.
 const MAX_BYTES_IN_VAIN: usize = 1 << 22;
 
 /// Replaces each JSON object or list by `{}`. `[4]` stays, because tools write a partition like this.
@@ -40,7 +40,7 @@ pub(super) fn is_mark(char: char) -> bool {
     !char.is_alphanumeric() && !matches!(char, '"' | '\'' | '{')
 }
 
-/// Finds the text that ends each record, mostly a line end.
+/// Finds the record terminator, which is usually a line end.
 pub(super) fn record_end(skeleton: &str) -> String {
     let body = skeleton.trim_matches(['\n', '\r']);
     let behind: Vec<&str> = body.split(JSON).skip(1).collect();
@@ -51,7 +51,7 @@ pub(super) fn record_end(skeleton: &str) -> String {
     };
     let common = behind.iter().fold(*first, |common, text| common_start(common, text));
     if let Some(lines) = common.strip_prefix('\n') {
-        // A line of marks that is the same behind each record is a part of the record's end.
+        // A line of punctuation that is the same after each record is part of the record terminator.
         let of_marks = |line: &&str| line.ends_with('\n') && line.chars().all(is_mark);
         let length: usize = lines.split_inclusive('\n').take_while(of_marks).map(str::len).sum();
         return common[..1 + length].to_owned();
@@ -63,8 +63,8 @@ pub(super) fn record_end(skeleton: &str) -> String {
     if marks.is_empty() { "\n" } else { marks }.to_owned()
 }
 
-/// Returns the length of the separator at the start of a text, in bytes. Marks with which a key may begin, such as `/`
-/// or `#`, are not a part of it.
+/// Returns the length of the separator at the start of `text`, in bytes. Characters that can begin a key, such as `/`
+/// or `#`, are not part of it.
 pub(super) fn marks_in_front(text: &str) -> usize {
     let is_between = |char: char| is_mark(char) && !"/#@_-.$&+*\\".contains(char);
     let rest = text.trim_start_matches(is_between);
@@ -75,8 +75,8 @@ pub(super) fn marks_in_front(text: &str) -> usize {
     text.len() - rest.len()
 }
 
-/// Returns the length of the brackets at the start of `marks` that close brackets of `field`, in bytes. They belong to
-/// the field, and not to the separator behind it: `cart[1]`.
+/// Returns the length, in bytes, of the brackets at the start of `marks` that close open brackets in `field`. Such
+/// brackets belong to the field, not to the separator after it: `cart[1]`.
 pub(super) fn closing_brackets(field: &str, marks: &str) -> usize {
     let mut open = Vec::new();
     for char in field.chars() {

@@ -4,13 +4,13 @@ use super::metadata;
 use super::skeleton::{common_start, is_mark};
 use crate::pattern::FieldKind;
 
-/// The largest number of numbers beside a key.
+/// The maximum number of numeric fields on one side of a key.
 const MAX: usize = 5;
 
-/// The fields, each with the text in front of it.
+/// The fields of a pattern, each with the literal text that precedes it.
 pub(super) type Parts = Vec<(String, FieldKind)>;
 
-/// Texts, split into the numbers at their start and the rest.
+/// Sample texts, each split into its leading numbers and the rest.
 struct Peeled {
     /// The text in front of the first number, the same in all texts.
     lead: String,
@@ -22,10 +22,10 @@ struct Peeled {
     rests: Vec<String>,
 }
 
-/// Separates the key from numbers in front of it or behind it, if the numbers are metadata of a record. Otherwise the
-/// whole text is the key. Also returns the text behind the last field.
+/// Separates the key from numbers before or after it, if the numbers are record metadata. Otherwise the whole text is
+/// the key. Also returns the text after the last field.
 ///
-/// `partitions` has the partitions of the records if another field has them.
+/// `partitions` holds the partition of each record, if another field gives it.
 pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (Parts, String) {
     let mut parts = Vec::new();
     let (mut rests, mut before) = (texts.to_vec(), String::new());
@@ -55,7 +55,7 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
     (parts, mirror(&back.lead))
 }
 
-/// Does the same as [`key_and_numbers`], for texts that may begin with headers.
+/// Like [`key_and_numbers`], separates the key from numeric metadata, but the texts may begin with headers.
 pub(super) fn headers_key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (Parts, String) {
     let Some(keys) = behind_headers(texts) else {
         return key_and_numbers(texts, partitions);
@@ -66,8 +66,8 @@ pub(super) fn headers_key_and_numbers(texts: &[String], partitions: Option<&[i64
     (parts, behind)
 }
 
-/// Returns the texts behind the first tab, if there are headers such as `trace:7` in front of it in all texts. A key
-/// never contains a tab.
+/// Strips headers such as `trace:7` and the tab after them from each text. `None` unless all texts have such headers. A
+/// key never contains a tab.
 fn behind_headers(texts: &[String]) -> Option<Vec<String>> {
     let behind = |text: &String| {
         let (headers, rest) = text.split_once('\t')?;
@@ -80,9 +80,10 @@ fn behind_headers(texts: &[String]) -> Option<Vec<String>> {
         .filter(|keys| !keys.is_empty())
 }
 
-/// Splits texts that consist only of numbers, which belong to these keys; `None` if there is other text.
+/// Splits texts that consist only of numbers into fields; `None` if there is other text. `keys` holds the key of each
+/// text's record.
 pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
-    // With a text behind the last number, each number has a separator behind it.
+    // Append a dummy word, so that the last number is followed by a separator too.
     let ended: Vec<String> = texts.iter().map(|text| text.clone() + " x").collect();
     let Peeled {
         lead,
@@ -104,7 +105,7 @@ pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
 }
 
 impl Peeled {
-    /// Finds the meaning of the numbers; `None` if none of them is metadata of a record.
+    /// Infers the kind of each numeric column; `None` if no column is record metadata.
     fn whats(&self, partitions: Option<&[i64]>) -> Option<Vec<FieldKind>> {
         let known = partitions.into_iter().map(<[i64]>::to_vec);
         let columns: Vec<Vec<i64>> = known.chain(parsed(&self.numbers)).collect();
@@ -128,7 +129,7 @@ fn mirror(text: &str) -> String {
     text.chars().rev().collect()
 }
 
-/// Takes numbers from the start of all texts, as long as there is text behind them.
+/// Splits leading numbers off all texts, as long as some text follows them.
 fn peel(texts: &[String]) -> Peeled {
     let lead = lead(texts);
     let (mut numbers, mut marks) = (Vec::new(), Vec::new());
@@ -175,7 +176,7 @@ fn common<'a>(mut texts: impl Iterator<Item = &'a str>) -> &'a str {
     texts.fold(first, common_start)
 }
 
-/// Returns the length of the whole number at the start of a text.
+/// Returns the length of the integer at the start of `text`, or 0 if there is none.
 fn number(text: &str) -> usize {
     let digits = text
         .strip_prefix('-')

@@ -29,20 +29,20 @@ const LABELS: [(&str, FieldKind); 16] = [
     ("headers", FieldKind::Headers),
 ];
 
-/// A field in an example record. Its places are offsets in bytes.
+/// A field found in an example record. Its positions are byte offsets.
 #[derive(Clone, Copy, Debug)]
 struct Found {
     /// The start of the label in front of the field.
     label: usize,
     start: usize,
-    /// `None` for a text, which ends at the label of the next field.
+    /// The end of the field. `None` for free text, which ends at the label of the next field.
     end: Option<usize>,
     what: FieldKind,
 }
 
 /// Finds the pattern of these records, which end with `end`; `None` if the records do not show their fields.
 pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
-    // A number in brackets is mostly a partition. It is a part of the key if nothing else tells the keys apart.
+    // A number in brackets is usually a partition. It is part of the key if nothing else distinguishes the keys.
     let with_partition = best_pattern(records, end, true).filter(|pattern| !splits_a_key(pattern, records));
     with_partition.or_else(|| best_pattern(records, end, false))
 }
@@ -120,7 +120,8 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
     String::from_utf8(end[from..].to_vec()).ok()
 }
 
-/// Returns whether the fields are more than a label word that is a part of a key.
+/// Returns whether the fields are evidence of a template: a JSON value, or several fields. A single label could just be
+/// part of a key.
 fn is_telling(found: &[Found]) -> bool {
     found.iter().any(|found| found.what == FieldKind::JsonValue) || found.len() > 1
 }
@@ -174,7 +175,8 @@ fn found_in(example: &str) -> Vec<Found> {
     found
 }
 
-/// Finds a label at the start of a text. Returns its length, including the marks behind it, and its field.
+/// Recognises a label at the start of `rest`. Returns its length, including the punctuation after it, and the kind of
+/// its field.
 fn label(rest: &str) -> Option<(usize, FieldKind)> {
     let word = rest.find(|char: char| !char.is_alphabetic()).unwrap_or(rest.len());
     let (_, what) = LABELS
@@ -186,7 +188,7 @@ fn label(rest: &str) -> Option<(usize, FieldKind)> {
     is_label.then_some((word + marks, what))
 }
 
-/// Adds the field behind a label to `found`. Returns the place at which the search continues.
+/// Adds the field that follows a label to `found`. Returns the byte offset at which the search continues.
 fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mut Vec<Found>) -> usize {
     let start = at + length;
     let number = digits(&example[start..]);
@@ -283,8 +285,8 @@ fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool)
 fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     name_json(&mut parts);
     let columns = columns(&Pattern::from_parts(parts.clone(), behind), records);
-    // The key is the last candidate in front of the value, else the first one behind it. The candidate before the key
-    // is mostly the topic.
+    // The key is the last candidate before the value, else the first one after it. The candidate before the key is
+    // usually the topic.
     let value = parts
         .iter()
         .position(|(_, what)| matches!(what, FieldKind::Value | FieldKind::JsonValue));
@@ -351,8 +353,8 @@ fn with_text_value(parts: &mut Parts, keys: &[String]) {
     }
 }
 
-/// Names the JSON values: the last one is the value. The one before it is the key, unless another field is labelled as
-/// the key.
+/// Assigns roles to the JSON fields: the last one is the value. The one before it is the key, unless another field is
+/// labelled as the key.
 fn name_json(parts: &mut Parts) {
     let json: Vec<usize> = (0..parts.len())
         .filter(|place| parts[*place].1 == FieldKind::JsonValue)
@@ -369,7 +371,7 @@ fn name_json(parts: &mut Parts) {
     }
 }
 
-/// The texts of all records by field.
+/// Splits the records with `pattern`, and returns one column of texts per field.
 fn columns(pattern: &Pattern, records: &[&str]) -> Vec<Vec<String>> {
     let mut columns = vec![Vec::new(); pattern.fields().len()];
     for cells in records.iter().filter_map(|record| pattern.cut(record.as_bytes())) {

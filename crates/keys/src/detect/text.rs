@@ -33,7 +33,7 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
     Some(Pattern::from_parts(parts, end))
 }
 
-/// Finds the separator between key and value, if there is a value. It is mostly the same as between the other fields.
+/// Finds the separator between key and value, if there is a value. It is usually the same as between the other fields.
 fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<String> {
     let (before, last) = parts.last()?;
     let index = parts.len() - 1;
@@ -85,8 +85,8 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
     None
 }
 
-/// Returns a doubt if lines that look like keys may contain a value behind a common character: `cart-1:hello`. In that
-/// case the text in front of the character repeats, but the whole line does not.
+/// Returns an ambiguity if lines that look like keys may contain a value after a common character: `cart-1:hello`. In
+/// that case the text before the character repeats, but the whole line does not.
 pub(super) fn unclear(records: &[&str]) -> Option<FormatDoubt> {
     let count = records.len();
     let between = [":", "=", ",", ";", " "].into_iter().find(|between| {

@@ -13,14 +13,13 @@ pub enum BadKind {
     MissingField,
     /// The key is a JSON object or list.
     NotAKey,
-    /// The key is not hexadecimal, but the layout has [`KeyEncoding::Hex`]. The next reasons are the same for other
-    /// encodings.
+    /// The key is not hexadecimal, although the layout has [`KeyEncoding::Hex`].
     NotHex,
     /// The key is not Base64.
     NotBase64,
-    /// The key is not a whole number of 4 bytes.
+    /// The key is not a 32-bit integer.
     NotInt,
-    /// The key is not a whole number of 8 bytes.
+    /// The key is not a 64-bit integer.
     NotLong,
     /// The key is not a UUID.
     NotUuid,
@@ -34,12 +33,12 @@ pub enum BadKind {
     UnfinishedQuote,
     /// The row is longer than [`MAX_ROW_BYTES`](super::MAX_ROW_BYTES).
     RowTooLong,
-    /// The key is new, but the import already has the largest number of keys.
+    /// The key is new, but the import has reached its limit for the number or total size of keys.
     TooManyKeys,
 }
 
 impl BadKind {
-    /// All reasons, in the order of their numbers.
+    /// All reasons why a row can be bad, in declaration order.
     pub const ALL: [Self; 15] = [
         Self::NotUtf8,
         Self::NotJson,
@@ -96,12 +95,12 @@ impl From<KeyEncoding> for BadKind {
     }
 }
 
-/// A bad row.
+/// A row that could not be imported, with its line number and the reason.
 #[derive(Clone, Debug, Eq, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct BadRow {
     /// The line on which the row begins, from 1.
     pub line: u64,
-    /// The reason.
     pub kind: BadKind,
     /// The start of the row, on one line. Bytes that are not text are shown as �.
     pub excerpt: String,

@@ -24,7 +24,7 @@ pub(super) struct Collector {
     layout: Layout,
     pattern: Option<PatternRows>,
     keys: Keys,
-    /// Finds the place of a key by its hash. The table is never iterated, so its order has no effect.
+    /// Maps the hash of a key to its index. The table is never iterated, so its order has no effect.
     table: HashTable<KeyAt>,
     places: KeyPartitions,
     without_key: Tally,
@@ -147,14 +147,16 @@ impl Collector {
         Ok(())
     }
 
-    /// Finds the place of a key, or adds the key.
+    /// Returns the index of a key, adding the key if it is new. Fails if the text is invalid in the key encoding, or a
+    /// limit on keys is reached.
     fn place(&mut self, text: &str) -> Result<KeyAt, BadKind> {
         let encoding = self.layout.key_form.encoding;
         let key = encoding.bytes(text).map_err(|_| BadKind::from(encoding))?;
         self.place_by(&key, text.len(), |keys, hash| keys.insert(text, hash))
     }
 
-    /// Finds the place of a key that is not text, or adds the key.
+    /// Returns the index of a binary key, adding the key if it is new. Fails if the layout expects encoded keys, or a
+    /// limit on keys is reached.
     fn place_of_bytes(&mut self, key: &[u8]) -> Result<KeyAt, BadKind> {
         if self.layout.key_form.encoding != KeyEncoding::Text {
             return Err(BadKind::NotUtf8);

@@ -7,8 +7,8 @@ use super::notice::is_notice;
 use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 use memchr::{memchr, memchr_iter};
 
-/// How often the reader goes back to the line after an unfinished quote. A file that needs more is not CSV. Its further
-/// rows are read as over-long rows, so that the time stays proportional to the size of the file.
+/// The maximum number of times that the reader backtracks to the line after an unclosed quote. A file that needs more
+/// is not CSV. Its further rows are read as over-long rows, so that the time stays linear in the size of the file.
 const MAX_RETURNS: u32 = 16;
 
 /// Cuts bytes into rows and columns, with the quotes of RFC 4180: a quoted field may contain separators and line ends.
@@ -41,7 +41,7 @@ pub(super) struct Delimited {
 
 /// The next step after a row.
 enum Next {
-    /// The next row begins this number of bytes further.
+    /// The next row begins this many bytes further on.
     Row(usize),
     /// The row is incomplete: more bytes are needed.
     More,
@@ -141,7 +141,7 @@ impl Delimited {
         false
     }
 
-    /// Reports the current row, which has an unclosed quote or is too long, and finds the place to continue.
+    /// Reports the current row, which has an unclosed quote or is too long, and returns where to resume.
     fn unfinished(&mut self, rest: &[u8], collector: &mut Collector) -> Next {
         self.header = false;
         self.after_cr = false;

@@ -15,7 +15,7 @@ const MAX_STEPS: usize = 16;
 /// The number of fields in a layout: key, weight, timestamp and partition.
 const FIELDS: usize = 4;
 
-/// The JSON text of each field that was found.
+/// The raw JSON of the key, weight, timestamp and partition, each if it was found.
 type Found<'a> = [Option<&'a str>; FIELDS];
 
 /// Reads the fields of the layout from a row.
@@ -81,7 +81,8 @@ fn find_in<'a>(object: &'a str, wanted: Wanted<'_>) -> serde_json::Result<Found<
     Ok(found)
 }
 
-/// Returns the text of a value: the content of a string, and the JSON text of a number or truth value.
+/// Returns the content of a JSON string, or the JSON text of a number or boolean. Fails with `otherwise` for an object
+/// or array.
 fn text(written: &str, otherwise: BadKind) -> Result<Cow<'_, str>, BadKind> {
     let Some(quoted) = written.strip_prefix('"') else {
         return if written.starts_with(['{', '[']) {
@@ -168,7 +169,7 @@ impl<'de> Visitor<'de> for Wanted<'_> {
     }
 }
 
-/// Compares the name of a field with the paths, without a copy of the name.
+/// Matches the name of a field against the paths, without allocating the name.
 struct Name<'p>([Option<&'p str>; FIELDS]);
 
 impl<'de, 'p> DeserializeSeed<'de> for Name<'p> {
@@ -191,9 +192,8 @@ impl<'p> Visitor<'_> for Name<'p> {
     }
 }
 
-/// Lists the fields of a value with their paths and texts, at most `most`. Objects and lists are not fields, and `None`
-/// is the text of null. A value that is a text or a number is itself a field with the empty path. Returns `None` if the
-/// value is a list, or if it is not JSON.
+/// Lists up to `most` scalar fields of a JSON value, with their paths and texts. The text of null is `None`. A bare
+/// string or number is one field with the empty path. Returns `None` if the value is an array, or is not JSON.
 pub(crate) fn fields(line: &str, most: usize) -> Option<Vec<(String, Option<String>)>> {
     if !line.trim_start().starts_with('{') {
         let whole: &RawValue = serde_json::from_str(line).ok()?;
@@ -210,7 +210,7 @@ pub(crate) fn fields(line: &str, most: usize) -> Option<Vec<(String, Option<Stri
     Some(fields)
 }
 
-/// Returns the text of a field, with `None` inside for null. Objects and lists have no text.
+/// Returns the text of a JSON value: `Some(None)` for null, and `None` for an object or array.
 fn shown(value: &str) -> Option<Option<String>> {
     let text = text(value, BadKind::NotAKey).ok()?;
     Some((value != "null").then(|| text.into_owned()))

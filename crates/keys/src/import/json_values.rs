@@ -7,8 +7,8 @@ use super::notice::is_notice;
 use super::value_end::ValueEnd;
 use memchr::{memchr, memchr_iter};
 
-/// How often the reader goes back into a value without an end. After that it skips the bytes that it has searched, so
-/// that the time stays proportional to the size of the file.
+/// The maximum number of times that the reader backtracks into an unterminated value. After that it skips the bytes
+/// that it has scanned, so that the time stays linear in the size of the file.
 const MAX_RETURNS: u32 = 16;
 
 /// Finds the JSON values that are rows.
@@ -19,7 +19,7 @@ const MAX_RETURNS: u32 = 16;
 pub(super) struct JsonValues {
     /// The number of brackets around a row.
     depth: usize,
-    /// The open brackets around the current place.
+    /// The stack of open brackets around the current position.
     around: Vec<u8>,
     /// The line number at the start of the buffer, from 1, and the distance of the buffer's first byte from the start
     /// of its line.
@@ -37,7 +37,7 @@ enum State {
     Row(ValueEnd, usize),
     /// In a value that is not a row.
     Aside(ValueEnd),
-    /// Behind a value without an end. Ends at a line that begins with this number of spaces and `{`.
+    /// Resynchronising after an unterminated value, until a line begins with this number of spaces and `{`.
     Lost(usize),
     /// In the rest of an over-long line that is not JSON.
     LongLine,
@@ -106,12 +106,12 @@ impl JsonValues {
         self.indent = last.map_or(self.indent + bytes.len(), |last| bytes.len() - last - 1);
     }
 
-    /// Returns whether a value at this place is a row, and not a part of the object around the rows.
+    /// Returns whether a value at the current position is a row, and not part of the object around the rows.
     fn is_among_rows(&self) -> bool {
         self.around.len() == self.depth || self.around.is_empty()
     }
 
-    /// Returns whether a bracket at this place encloses rows. The innermost of these brackets is a list.
+    /// Returns whether `bracket`, at the current position, encloses rows. The innermost such bracket opens an array.
     fn is_around_rows(&self, bracket: u8) -> bool {
         let inside = self.around.len() + 1;
         inside < self.depth || inside == self.depth && bracket == b'['
@@ -211,7 +211,7 @@ impl JsonValues {
         })
     }
 
-    /// Searches for a line that begins like the last value, which had no end.
+    /// Resynchronises after an unterminated value: searches for a line with `{` at the same indentation.
     fn lost(&mut self, rest: &[u8], indent: usize, at_end: bool) -> Step {
         for line in memchr_iter(b'\n', rest) {
             let Some(begin) = rest.get(line + 1..line + indent + 2) else {

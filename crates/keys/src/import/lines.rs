@@ -14,7 +14,7 @@ pub(super) struct Lines {
     end: Box<[u8]>,
     /// The line number at the start of the buffer, from 1.
     line: u64,
-    /// The number of bytes in the buffer without a row end.
+    /// The number of bytes in the buffer that have already been searched without finding a row terminator.
     searched: usize,
     /// Whether the next row is the header. Empty rows do not count.
     header: bool,

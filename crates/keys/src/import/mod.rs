@@ -78,11 +78,12 @@ pub struct Import {
     pub rows: u64,
     /// Rows that were not counted, with the reasons.
     pub bad: BadRows,
-    /// Empty lines. They are not rows.
+    /// The number of empty lines. These do not count as rows.
     pub blank_lines: u64,
-    /// Messages of a tool, such as `Processed a total of 40 messages`. They are not rows.
+    /// The number of messages from the tool itself, such as `Processed a total of 40 messages`. These do not count as
+    /// rows.
     pub notices: u64,
-    /// Lines that continue the value of the previous row. They are not rows.
+    /// The number of lines that continue the previous row's value. These do not count as rows.
     pub more_lines: u64,
     /// The time range of the rows, if the layout has a timestamp.
     pub times: Option<TimeSpan>,
@@ -111,7 +112,8 @@ impl Import {
         Some(u64::try_from(rate).unwrap_or(u64::MAX))
     }
 
-    /// The number of rows per second, rounded, at least 1.
+    /// The number of rows per second, rounded, at least 1. `None` without timestamps, or if all timestamps are the
+    /// same.
     #[must_use]
     pub fn rows_per_s(&self) -> Option<u64> {
         self.rate_permille()

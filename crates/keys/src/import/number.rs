@@ -22,7 +22,7 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
-    // The digits without the decimal mark, and the place of the sixth decimal, counted from the first digit.
+    // The digits without the decimal mark, and the position of the sixth decimal, counted from the first digit.
     let digits = whole.bytes().chain(fraction.bytes());
     let end = i64::from(exponent) + whole.len() as i64 + 6;
     let mut value: Weight = 0;

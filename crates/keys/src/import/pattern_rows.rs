@@ -7,10 +7,10 @@ use crate::pattern::{Cells, FieldKind, Pattern};
 #[derive(Debug)]
 pub(crate) struct PatternRows {
     pattern: Pattern,
-    /// The place of the key if the lines were counted. `uniq -c` also counts a tool's messages, so they are in the
-    /// key's place.
+    /// The index of the key field, if `uniq -c` counted the lines. `uniq -c` also counts a tool's messages, which then
+    /// appear in that field.
     counted_key: Option<usize>,
-    /// The place of the value if it is JSON and the last field.
+    /// The index of the value field, if it is JSON and the last field.
     json_at_end: Option<usize>,
     /// Whether there was a record, so that a line can continue its value.
     after_record: bool,

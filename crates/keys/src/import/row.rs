@@ -11,13 +11,13 @@ use std::borrow::Cow;
 /// The fields of a row that the layout names.
 #[derive(Debug, Default)]
 pub(super) struct Picked<'a> {
-    /// `None` for a row without a key.
+    /// The key as written in the file, or `None` for a row without a key.
     pub(super) key: Option<Written<'a>>,
-    /// `None` if the layout has no weight.
+    /// The text of the weight, or `None` if the layout has no weight.
     pub(super) weight: Option<Cow<'a, str>>,
-    /// `None` if the layout has no timestamp.
+    /// The text of the timestamp, or `None` if the layout or the row has none.
     pub(super) timestamp: Option<Cow<'a, str>>,
-    /// `None` if the layout or the row has no partition.
+    /// The text of the partition, or `None` if the layout or the row has none.
     pub(super) partition: Option<Cow<'a, str>>,
 }
 

@@ -18,7 +18,7 @@ pub(crate) fn parse_timestamp(text: &str) -> Option<u64> {
     epoch(text).or_else(|| rfc_3339(text))
 }
 
-/// Parses a number since 1970. Seconds and milliseconds may have decimals.
+/// Parses a Unix timestamp and returns it in µs. Seconds and milliseconds may have decimals.
 fn epoch(text: &str) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let only_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -34,7 +34,7 @@ fn epoch(text: &str) -> Option<u64> {
     }
 }
 
-/// Returns the first `places` decimals as a whole number.
+/// Returns the first `places` decimal digits of `fraction` as an integer, padded with zeros.
 fn scaled(fraction: &[u8], places: usize) -> u64 {
     let digits = fraction.iter().chain([b'0'; 6].iter()).take(places);
     digits.fold(0, |sum, digit| sum * 10 + u64::from(digit - b'0'))

@@ -2,8 +2,8 @@
 
 use memchr::memchr2;
 
-/// The state of a search for the end of a JSON object, list or text. The search works in pieces, and only brackets and
-/// quotes count.
+/// The state of an incremental search for the end of a JSON object, array or string. Only brackets and quotes are
+/// examined.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct ValueEnd {
     open: u32,
@@ -12,7 +12,8 @@ pub(crate) struct ValueEnd {
 }
 
 impl ValueEnd {
-    /// Searches the next bytes. Returns the number of bytes that belong to the value, once its last byte is among them.
+    /// Scans the next chunk. Returns how many of its bytes belong to the value, or `None` if the value does not end in
+    /// this chunk.
     pub(crate) fn find(&mut self, bytes: &[u8]) -> Option<usize> {
         let mut at = 0;
         while let Some(byte) = bytes.get(at) {
@@ -40,8 +41,8 @@ impl ValueEnd {
     }
 }
 
-/// Returns the end of the object, list or text at the start of `bytes`. `None` if there is another value, or if the
-/// value is incomplete.
+/// Returns the end of the JSON object, array or string at the start of `bytes`. `None` if another kind of value is
+/// there, or if it is incomplete.
 pub(crate) fn value_end(bytes: &[u8]) -> Option<usize> {
     matches!(bytes.first(), Some(b'{' | b'[' | b'"'))
         .then(|| ValueEnd::default().find(bytes))

@@ -1,4 +1,4 @@
-//! The challenges that come with Partitura. They are small, so the page and its worker have their files.
+//! The built-in challenges. Their files are small, so they are compiled into the page and its Web Worker.
 
 use crate::Scenario;
 use std::sync::OnceLock;

@@ -1,4 +1,4 @@
-//! A demand of a challenge: what must hold, in numbers, and in which fault scenarios.
+//! A requirement of a challenge: the numeric limits that must hold, and the fault scenarios in which they must hold.
 
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};
@@ -9,25 +9,25 @@ use partitura_engine::setup::did_you_mean;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Something that a demand limits. The worst kind comes first.
+/// A kind of violation that a requirement can limit. The worst kind comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Flaw {
     /// Records that do not reach a database.
     Lost,
     /// Records that reach a database, although the service has no row for them.
     Invented,
-    /// Effects in a database beyond the first one of each record.
+    /// Duplicate effects of a record in a database.
     Twice,
     /// Records that arrive after a later one about the same subject.
     OutOfOrder,
-    /// Broken records that are skipped, and kept in no dead-letter topic.
+    /// Malformed records that are skipped without being kept in a dead-letter topic.
     Discarded,
     /// The longest time from `send()` to the database, in microseconds.
     Late,
 }
 
 impl Flaw {
-    /// All flaws, the worst kind first.
+    /// All kinds of violation, worst first.
     pub const ALL: [Self; 6] = [
         Self::Lost,
         Self::Invented,
@@ -37,7 +37,7 @@ impl Flaw {
         Self::Late,
     ];
 
-    /// The flaw's name in `at_most`, and in the output of the command line.
+    /// The violation's name in `at_most` and in the output of the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -51,41 +51,41 @@ impl Flaw {
     }
 }
 
-/// The most that is allowed of each flaw. One without an entry has no limit.
+/// The maximum allowed for each kind of violation. A kind without an entry has no limit.
 pub type FlawLimits = BTreeMap<Flaw, u64>;
 
-/// A demand.
+/// A requirement that a design must meet to pass a challenge.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Demand {
-    /// What a design that meets it does: `Loses no click when a broker dies`.
+    /// The requirement as a statement about the design: `Loses no click when a broker dies`.
     pub title: String,
-    /// How it is tested.
+    /// How the requirement is tested.
     pub test: DemandTest,
-    /// What its author adds to the hint of a verdict.
+    /// Text that the challenge's author adds to the hint of a verdict.
     pub hint: Option<Text>,
-    /// The id of a built-in lesson, in place of the one that a verdict would name.
+    /// The id of a built-in lesson to recommend instead of the one that the verdict would choose.
     pub lesson: Option<&'static str>,
 }
 
-/// How a demand is tested.
+/// How a requirement is tested.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DemandTest {
-    /// The design costs at most this much.
+    /// The design must cost at most this many dollars a month.
     Cost(u64),
-    /// The demand holds in each run of some fault scenarios.
+    /// The limits must hold in every run of the listed fault scenarios.
     Played {
-        /// Places among the fault scenarios of the challenge. Never empty.
+        /// Indexes into the challenge's fault scenarios. Never empty.
         fault_scenarios: Vec<usize>,
-        /// The place of the database that it is about; `None` for all.
+        /// The index of the database that the requirement applies to, or `None` for all databases.
         database: Option<usize>,
-        /// The limits always limit [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`]. So a design that does
-        /// nothing meets no demand.
+        /// The limits on violations. They always include [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`], so
+        /// a design that does nothing meets no requirement.
         limits: FlawLimits,
     },
 }
 
 impl Demand {
-    /// The places of the fault scenarios that test it.
+    /// Returns the indexes of the fault scenarios that test the requirement.
     #[must_use]
     pub fn fault_scenarios(&self) -> &[usize] {
         match &self.test {
@@ -94,7 +94,7 @@ impl Demand {
         }
     }
 
-    /// The demand's limits for the database at that index; `None` if it is not about that one.
+    /// Returns the requirement's limits for the database at `index`, or `None` if the requirement does not apply to it.
     #[must_use]
     pub fn limits_for(&self, index: usize) -> Option<&FlawLimits> {
         match &self.test {
@@ -104,7 +104,7 @@ impl Demand {
     }
 }
 
-/// The names that a demand can use.
+/// The names of the fault scenarios and databases that a requirement can refer to.
 pub(super) struct Names<'n> {
     pub(super) fault_scenarios: &'n [&'n str],
     pub(super) databases: &'n [&'n str],
@@ -162,7 +162,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
     })
 }
 
-/// The place of a name among those of its kind.
+/// Returns the index of `value` in `names`, or an error that says there is no such `kind`.
 pub(super) fn place_of(value: &Value, kind: &str, names: &[&str]) -> FieldResult<usize> {
     let name = value.line()?;
     names.iter().position(|known| *known == name).ok_or_else(|| {

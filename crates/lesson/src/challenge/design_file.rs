@@ -11,7 +11,7 @@ use partitura_engine::setup::decimal::shorten;
 use partitura_engine::setup::{Scope, Setting, Setup, SetupProblem};
 use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, value};
 
-/// The id of the challenge that a text is a design for; `None` if it is no design.
+/// Returns the id of the challenge that a design file is written for, or `None` if `text` is not a design file.
 #[must_use]
 pub fn challenge_of_design(text: &str) -> Option<String> {
     let id = read_file(text, "a design", |root, faults| {
@@ -25,7 +25,7 @@ impl Scenario {
     ///
     /// # Errors
     ///
-    /// All mistakes with their places, among them each setting that the challenge gives.
+    /// Returns all mistakes with their locations. Changing a setting that the challenge fixes is a mistake.
     pub fn read_design(&self, text: &str) -> Result<Setup, ScenarioErrors> {
         read_file(text, "a design", |mut root, faults| {
             root.only(&["challenge", "settings", "topic", "group"], faults);
@@ -62,7 +62,7 @@ impl Scenario {
         for setting in chosen(Scope::Run).filter(|setting| setting.read(design) != setting.read(&self.setup)) {
             insert(&mut settings, setting, &setting.read(design));
         }
-        // The lists of the challenge's own design may be longer.
+        // Clear the lists of the challenge's starting design, because they may be longer than those of this design.
         for setting in Setting::all().filter(|setting| setting.name.starts_with("more.")) {
             if !setting.read(&self.setup).is_empty() {
                 insert(&mut settings, setting, "");

@@ -1,4 +1,4 @@
-//! A fault scenario of a challenge. It is written before the design is known, so it names roles, and no nodes.
+//! A fault scenario of a challenge. It is written before the design is known, so it names roles instead of nodes.
 
 use super::demand::place_of;
 use crate::file::error::FieldResult;
@@ -10,9 +10,9 @@ use partitura_engine::setup::{Scope, Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
 use tiny_sort::stable::sort_by_key;
 
-/// A key that no record has. A rule for poison pills names it, which marks a run with a broken record.
+/// A key that no record has. A poison pill rule for this key marks a run that contains a malformed record.
 pub const BROKEN_KEY: &str = "broken";
-/// A longer fault scenario would keep the candidate waiting.
+/// The maximum duration of a fault scenario. A longer one would keep the candidate waiting.
 const LONGEST_US: Micros = 600_000_000;
 const MAX_STEPS: usize = 50;
 /// The settings that a fault scenario can change. The others belong to the design.
@@ -24,70 +24,70 @@ const SETTINGS: [&Setting; 5] = [
     Setting::DOWNSTREAM,
 ];
 
-/// A fault scenario.
+/// A timed sequence of faults and workload changes that a challenge tests a design with.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FaultScenario {
-    /// The fault scenario's name in the demands.
+    /// The name by which requirements refer to the fault scenario.
     pub id: String,
-    /// What happens: `A broker dies`.
+    /// A short description of what happens: `A broker dies`.
     pub title: String,
-    /// The records that are sent until this time after its beginning are judged.
+    /// The duration of the fault scenario. Only the records sent before it ends are judged.
     pub lasts_us: Micros,
-    /// By time.
+    /// The steps in chronological order.
     pub steps: Vec<FaultStep>,
 }
 
 impl FaultScenario {
-    /// Whether it has an outage of the database at that place.
+    /// Whether the fault scenario includes an outage of the database with index `database`.
     #[must_use]
     pub fn takes_down(&self, database: usize) -> bool {
         let down = FaultAction::Set(Setting::DOWNSTREAM, "down".to_owned());
         (self.steps.iter()).any(|step| step.action == down && step.database.is_none_or(|own| own == database))
     }
 
-    /// Whether it has an action on a node, such as the crash of a broker.
+    /// Whether the fault scenario acts on a node, for example by crashing a broker.
     #[must_use]
     pub fn has_faults(&self) -> bool {
         (self.steps.iter()).any(|step| matches!(step.action, FaultAction::Do(_)))
     }
 
-    /// Whether it sends a broken record.
+    /// Whether the fault scenario sends a poison pill.
     #[must_use]
     pub fn has_broken_record(&self) -> bool {
         self.steps.iter().any(|step| step.action == FaultAction::BrokenRecord)
     }
 }
 
-/// Something that happens in a fault scenario.
+/// One timed action of a fault scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct FaultStep {
     /// The time after the fault scenario's beginning.
     pub at_us: Micros,
-    /// The place of the database whose group it is for; `None` for all groups that it can be for.
+    /// The index of the database whose group the step applies to, or `None` for all applicable groups.
     pub database: Option<usize>,
-    /// What happens.
     pub action: FaultAction,
 }
 
-/// What a step does.
+/// The action of one step of a fault scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FaultAction {
     /// An action as in a script, in which a [`FaultRole`] stands for nodes.
     Do(String),
-    /// A live setting of the workload, or of the groups that write a database.
+    /// A change to a live setting of the workload, or of the groups that write to a database.
     Set(&'static Setting, String),
     /// One of the next records of the workload is a poison pill. It has the key of a real subject.
     BrokenRecord,
 }
 
-/// A word of an action that stands for nodes of the design.
+/// A placeholder in an action that stands for nodes of the design.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FaultRole {
     /// The broker that leads the busiest partition of the least safe topic, when the fault scenario begins.
     Leader,
-    /// The other brokers with a copy of that partition.
+    /// The other brokers with a replica of the partition that `Leader` leads.
     Followers,
-    /// The first of those.
+    /// The first of the `Followers`.
     Follower,
     /// The busiest consumer of a group. The action is done for each group.
     Consumer,
@@ -104,17 +104,17 @@ impl FaultRole {
         }
     }
 
-    /// Whether an action has this role.
+    /// Whether the text of `action` contains this role.
     #[must_use]
     pub fn is_in(self, action: &str) -> bool {
         action.split(':').any(|word| Self::named(word) == Some(self))
     }
 
-    /// The command of an action, with the nodes of its roles. `None` if a role has no nodes.
+    /// Parses an action after replacing each role with its nodes. Returns `None` if a role has no nodes.
     ///
     /// # Errors
     ///
-    /// Those of [`parse_action`].
+    /// Returns the errors of [`parse_action`].
     pub fn fill(action: &str, nodes: impl Fn(Self) -> Vec<NodeId>) -> Result<Option<Command>, String> {
         let filled = |word: &str| match Self::named(word).map(&nodes) {
             None => Some(word.to_owned()),

@@ -1,11 +1,12 @@
-//! What a candidate may choose, and what the challenge gives: the workload, the cluster's timing, and the work.
+//! Separates the settings that a candidate may choose from those that the challenge fixes: the workload, the cluster's
+//! timing, and the processing times.
 
 use super::{Challenge, DatabaseNeed};
 use partitura_engine::apps::application::{Operation, Restore};
 use partitura_engine::apps::workload::{Rate, Workload};
 use partitura_engine::setup::{Setting, Setup};
 
-/// The settings of a design.
+/// The settings that a design may choose.
 const CHOSEN: &[&Setting] = &[
     // The parts, and how they are connected.
     Setting::BROKERS,
@@ -90,7 +91,7 @@ const CHOSEN: &[&Setting] = &[
     Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
 ];
 
-/// The times that a challenge shortens, so that a run of seconds shows what takes Kafka minutes or days.
+/// The time settings that a challenge shortens, so that a run of seconds shows what takes Kafka minutes or days.
 const SHORTENED: &[&Setting] = &[
     Setting::SEGMENT_MS,
     Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
@@ -102,7 +103,8 @@ const SHORTENED: &[&Setting] = &[
 ];
 
 impl Challenge {
-    /// Gives the times that challenges shorten Kafka's defaults again. A real cluster should not have the short ones.
+    /// Resets the time settings that challenges shorten to Kafka's defaults. A real cluster should not use the short
+    /// values.
     pub fn restore_real_times(setup: &mut Setup) {
         for setting in SHORTENED {
             let applied = setting.apply(&setting.default(), setup);
@@ -116,11 +118,11 @@ impl Challenge {
         CHOSEN.contains(&setting)
     }
 
-    /// Checks that a design may have a value of its own for a setting.
+    /// Checks that a design may choose its own value for a setting.
     ///
     /// # Errors
     ///
-    /// The challenge gives the setting.
+    /// Fails if the challenge fixes the setting.
     pub fn check_choice(setting: &Setting) -> Result<(), String> {
         if Self::lets_choose(setting) {
             return Ok(());
@@ -139,7 +141,7 @@ impl Challenge {
         served.or_else(written).unwrap_or(0)
     }
 
-    /// Gives a design the workload and the work of the challenge, whatever it says about them.
+    /// Overwrites a design's workload and processing times with those of the challenge.
     pub fn impose(&self, setup: &mut Setup) {
         setup.commands.clear();
         if self.source.producers > 0 {
@@ -169,13 +171,15 @@ impl Challenge {
             if application.stream.has_counts() {
                 application.stream.window_us = self.window_us();
             }
-            // Kafka Streams cannot replay the input of a count. A replay would also hide what a crash counts twice.
+            // Kafka Streams cannot replay the input of a count. A replay would also hide the double counting after a
+            // crash.
             let is_replayed = application.stream.restore == Restore::Replay;
             if application.stream.operation == Operation::Count && application.has_output() && is_replayed {
                 application.stream.restore = Restore::Internal;
             }
         }
-        // A design with few brokers gets internal topics that fit, as a person would set them.
+        // A design with few brokers gets a lower replication factor for the internal topics, as an operator would set
+        // it.
         let (copies, groups) = (setup.brokers.min(3), &mut setup.broker.groups);
         groups.offsets_topic_replication_factor = copies;
         groups.transactions.replication_factor = copies;
@@ -184,7 +188,7 @@ impl Challenge {
 }
 
 impl DatabaseNeed {
-    /// What the database needs, after *needs*: `each click`.
+    /// Describes the required data as a phrase that follows *needs*: `each click`.
     #[must_use]
     pub fn words(self, challenge: &Challenge) -> String {
         let Challenge { record, subject, .. } = challenge;

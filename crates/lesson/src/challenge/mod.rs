@@ -1,8 +1,8 @@
-//! Challenges: a task for a design, with a workload, demands in numbers, and the fault scenarios that test them.
+//! Challenges: design tasks with a workload, measurable requirements, and the fault scenarios that test them.
 //!
 //! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
-//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge` plays
-//! it.
+//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge`
+//! plays it.
 
 mod built_in;
 mod demand;
@@ -24,32 +24,32 @@ use crate::practice::Level;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::TopicSetup;
 
-/// The table `[challenge]` of a file.
+/// A design task with its requirements and fault scenarios, read from the table `[challenge]` of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Challenge {
-    /// Whom it is for.
+    /// The seniority level that the challenge is meant for.
     pub level: Level,
-    /// What a record is called: `click`. Its plural has an s.
+    /// The noun for a record in this challenge, such as `click`. Its plural is formed by adding an s.
     pub record: String,
-    /// What a record is about: `ad`.
+    /// The noun for a record's subject in this challenge, such as `ad`.
     pub subject: String,
-    /// How long a group that writes no database works on a record.
+    /// The processing time per record of a group that writes to no database.
     pub step_us: Micros,
-    /// `broker.records.per.second`; 0 for no limit.
+    /// The capacity of a broker (`broker.records.per.second`), or 0 for no limit.
     pub broker_records_per_s: u64,
-    /// What the parts cost.
+    /// The monthly prices of brokers, consumers and replicas.
     pub prices: Prices,
-    /// The cost of the cheapest design that is known to pass without an objection.
+    /// The monthly cost in dollars of the cheapest design that is known to pass without an objection.
     pub best_cost: u64,
-    /// Each fault scenario is played on each of these. There are at least five.
+    /// The seeds with which each fault scenario is played. There are at least five.
     pub seeds: Vec<u64>,
     /// When the fault scenarios begin. Until then all runs of a seed are the same.
     pub healthy_until_us: Micros,
-    /// Where the records have to arrive. There is at least one.
+    /// The databases that the records must reach. There is at least one.
     pub databases: Vec<ChallengeDatabase>,
-    /// A fault scenario that no demand names is a follow-up question for a design that passes.
+    /// The fault scenarios. One that no requirement names is a follow-up question for a design that passes.
     pub fault_scenarios: Vec<FaultScenario>,
-    /// Four to eight.
+    /// The four to eight requirements that a design must meet.
     pub demands: Vec<Demand>,
     /// The first topic of the file. Its producers and their workload stay as they are.
     source: TopicSetup,
@@ -58,31 +58,31 @@ pub struct Challenge {
 /// What each part costs in a month, in dollars.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Prices {
-    /// One broker.
+    /// The price of one broker.
     pub broker: u64,
-    /// One process of an application, or the worker of Kafka Connect.
+    /// The price of one application process or Kafka Connect worker.
     pub consumer: u64,
-    /// One copy of one partition.
+    /// The price of one partition replica.
     pub replica: u64,
 }
 
 /// A database that the design has to fill.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChallengeDatabase {
-    /// The `sink.name` of the group that writes it.
+    /// The database's name, which is the `sink.name` of the group that writes to it.
     pub name: String,
-    /// What it has to get.
+    /// The data that the database must receive.
     pub needs: DatabaseNeed,
-    /// How long a consumer needs for one write.
+    /// The time that a consumer takes for one write.
     pub write_us: Micros,
-    /// How much longer it needs with `sink.dedup`.
+    /// The additional time per write with `sink.dedup`.
     pub dedup_us: Micros,
 }
 
-/// What a database has to get.
+/// The data that a database of a challenge must receive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DatabaseNeed {
-    /// Each record.
+    /// Every record.
     Records,
     /// One row for each subject, with the number of its records. A record adds 1 to the row, and a count replaces it.
     Counts,
@@ -91,7 +91,7 @@ pub enum DatabaseNeed {
 }
 
 impl Challenge {
-    /// The length of the windows that a database needs; 0 for none.
+    /// Returns the window length of the first database that needs windowed counts, or 0 if none does.
     #[must_use]
     pub fn window_us(&self) -> Micros {
         let window = |database: &ChallengeDatabase| match database.needs {
@@ -107,15 +107,15 @@ impl Challenge {
         self.databases.iter().find(|database| database.name == name)
     }
 
-    /// The demands that a fault scenario tests, with their places.
+    /// Returns the requirements that a fault scenario tests, with their indexes.
     pub fn demands_on(&self, fault_scenario: usize) -> impl Iterator<Item = (usize, &Demand)> {
         let all = self.demands.iter().enumerate();
         all.filter(move |(_, demand)| demand.fault_scenarios().contains(&fault_scenario))
     }
 
-    /// Returns the most permissive limit of each kind of flaw, over all demands on the database with index `database`.
-    /// A follow-up question is judged by these. What a demand allows for an outage counts only with `in_outage`, and
-    /// then a wait is no flaw.
+    /// Returns the most permissive limit of each kind of violation, over all requirements on the database with index
+    /// `database`. Follow-up questions are judged by these limits. An allowance for an outage of the database applies
+    /// only if `in_outage` is set, and latency is then not limited.
     #[must_use]
     pub fn laxest_limits(&self, database: usize, in_outage: bool) -> FlawLimits {
         let mut laxest = FlawLimits::new();

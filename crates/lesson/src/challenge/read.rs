@@ -20,7 +20,7 @@ const USUAL_PRICES: Prices = Prices {
     replica: 1,
 };
 
-/// `None` for a file without that table. `setup` is that of the file.
+/// Reads the table `[challenge]`, or returns `None` if the file has none. `setup` is the setup from the same file.
 pub(crate) fn read(
     root: &Table,
     setup: &Setup,
@@ -101,7 +101,7 @@ pub(crate) fn read(
     Ok(Some(challenge))
 }
 
-/// The topic that has the workload. Its producers are 0 if a service writes it.
+/// Returns the topic that receives the workload. Its `producers` is 0 if a service writes to it.
 fn source_of(setup: &Setup) -> Result<partitura_engine::setup::TopicSetup, &'static str> {
     let mut source = setup.topics[Challenge::source_topic(setup)].clone();
     let is_served = !setup.systems.service_topic.is_empty();
@@ -130,7 +130,8 @@ fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize
     Err(value.name_error(message))
 }
 
-/// The name of each table, so that others can refer to it even if the table has a mistake. Reports equal names.
+/// Returns the name of each table, so that others can refer to it even if the table has a mistake. Reports duplicate
+/// names.
 fn names_in<'a>(tables: &[Table<'a>], field: &str, faults: &mut Faults) -> Vec<&'a str> {
     let mut names = Vec::new();
     for value in tables.iter().map(|table| table.get(field)) {

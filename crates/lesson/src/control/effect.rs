@@ -6,25 +6,26 @@ use partitura_engine::observe::{Measure, Readings, Unit};
 use partitura_engine::setup::{ScopedSetting, Setup, check_command, check_nodes, decimal, parse_action_for, validate};
 use partitura_engine::sim::{Command, Focus};
 
-/// A change of the run.
+/// A change that a control makes to the run: a new value of a setting, or an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum ControlChange {
-    /// A setting gets that value. It need not be a live one.
+    /// Sets a setting to this value. The setting need not be one that can change during a run.
     Setting(ScopedSetting, String),
-    /// An action.
     Action(Command),
 }
 
-/// An entry of `do`.
+/// One effect of a control on the run, from its field `do`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ControlEffect {
-    /// Always the same change.
+    /// A change that is the same on every use.
     Fixed(ControlChange),
-    /// A change with a number in it that the run has when the control is used.
+    /// A change that contains a number measured from the run when the control is used.
     Measured(MeasuredChange),
 }
 
-/// The parts of `consumers:{consumers + 1}` or `crash:b{leader of 0}`.
+/// A template for a change that contains a measured number, such as `consumers:{consumers + 1}` or
+/// `crash:b{leader of 0}`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MeasuredChange {
     /// The texts before and after the braces.
@@ -55,7 +56,7 @@ impl ControlChange {
         }
     }
 
-    /// Checks that a run with that setup can have the change.
+    /// Checks that the change is valid for a run with this setup.
     fn check(&self, setup: &Setup) -> Result<(), String> {
         let checked = match self {
             Self::Setting(setting, value) if setting.setting.is_live() => {
@@ -66,11 +67,11 @@ impl ControlChange {
                 setting.apply(value, &mut changed)?;
                 validate(&changed)
             }
-            // Fewer partitions are possible, too: the run is then played again with them.
+            // A lower partition count is valid, too: the run is then replayed with that count.
             Self::Action(command @ Command::AddPartitions(_)) => check_command(command),
             Self::Action(command) => check_command(command).and_then(|()| check_nodes(command, setup)),
         };
-        // The mistakes of the setup itself are reported where they are.
+        // Mistakes in the setup itself are reported at their own location.
         checked.or_else(|problem| validate(setup).map_or(Ok(()), |()| Err(problem.message)))
     }
 }
@@ -93,11 +94,11 @@ impl ControlEffect {
         Ok(Self::Measured(measured))
     }
 
-    /// The change at this moment of the run.
+    /// Resolves the effect to a concrete change for the current state of the run.
     ///
     /// # Errors
     ///
-    /// A sentence that says why it is impossible now, for example because the partition has no leader.
+    /// A sentence that says why the change is impossible now, for example because the partition has no leader.
     pub fn change(&self, world: Focus) -> Result<ControlChange, String> {
         let measured = match self {
             Self::Fixed(change) => return Ok(change.clone()),

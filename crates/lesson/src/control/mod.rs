@@ -9,25 +9,25 @@ use crate::{Checkpoint, Metric, Speed, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
-/// The one thing that a reader can operate in a step.
+/// An interactive control with which the reader changes the run. A step has at most one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Control {
-    /// The control's label, such as `Share of ad-1`. That of a button stands on the button.
+    /// The control's label, such as `Share of ad-1`. For a button, this is the text on the button.
     pub name: String,
     /// One line that says what to try.
     pub hint: Option<Text>,
-    /// How it is operated, and what that does.
+    /// The kind of control, with its effects on the run.
     pub kind: ControlKind,
     /// How fast the run plays after each use.
     pub speed: Speed,
     /// How long the run plays after each use, in virtual time.
     pub run_us: Micros,
-    /// A moment of the step's clip. Each use then plays the clip again from there, with only its own change. `None`
-    /// makes the change at the moment of the use.
+    /// The time in the step's clip from which each use replays the clip, with only that use's change. If `None`, the
+    /// change is applied at the moment of use.
     pub from_us: Option<Micros>,
-    /// The number to watch after a use, in place of that of the step.
+    /// The metric to show after a use, instead of the step's metric.
     pub metric: Option<Metric>,
-    /// What the page says after a use: the one that holds.
+    /// The possible results of a use. The page shows the one whose conditions hold.
     pub outcomes: Vec<Outcome>,
     /// How long a change needs to show its outcome, in virtual time.
     pub after_us: Micros,
@@ -36,22 +36,22 @@ pub struct Control {
 /// The kinds of controls.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ControlKind {
-    /// A slider with these stops, at least two.
+    /// A slider with at least two positions.
     Slider(Vec<ControlValue>),
     /// A row of buttons, of which one is chosen.
     Choice(Vec<ControlValue>),
-    /// A button that does this with each press.
+    /// A button that applies these effects on each press.
     Button(Vec<ControlEffect>),
-    /// A text field with this key in it at first. It sends records with the key that the reader types.
+    /// A text field, initially holding this key, that sends records with the key that the reader types.
     Key(String),
 }
 
-/// A stop of a slider, or an option of a choice.
+/// A position of a slider, or an option of a choice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControlValue {
-    /// What the page calls it: `60 %`.
+    /// The label shown on the page: `60 %`.
     pub words: String,
-    /// What it does to the run, in this order.
+    /// The effects on the run, in the order they are applied.
     pub effects: Vec<ControlEffect>,
 }
 
@@ -60,21 +60,22 @@ pub struct ControlValue {
 pub struct Outcome {
     /// The sentence: `The pile grows.`
     pub text: Text,
-    /// The outcome is true while all of these hold. With `since`, they count from the last use.
+    /// The conditions that must all hold for the outcome to be true. Those with `since` count from the last use of the
+    /// control.
     pub when: Vec<Checkpoint>,
 }
 
-/// The values at a use of the control, from which its metric and its outcomes count.
+/// The baseline values taken when a control is used, from which its metric and its outcomes count.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControlCounts {
     /// The value of the control's metric, if it has one.
     pub metric: Option<u64>,
-    /// For each outcome, those of its checkpoints.
+    /// The values of the checkpoints of each outcome.
     outcomes: Vec<Vec<u64>>,
 }
 
 impl Control {
-    /// The stops of a slider or the options of a choice; none for other kinds.
+    /// Returns the positions of a slider or the options of a choice. Empty for other kinds.
     #[must_use]
     pub fn values(&self) -> &[ControlValue] {
         match &self.kind {
@@ -83,7 +84,7 @@ impl Control {
         }
     }
 
-    /// The current values of all that its metric and its outcomes look at.
+    /// Returns the current values of all measures that the control's metric and outcomes depend on.
     #[must_use]
     pub fn counts(&self, world: &World) -> ControlCounts {
         let of_outcome = |outcome: &Outcome| outcome.when.iter().map(|when| when.observe(world)).collect();

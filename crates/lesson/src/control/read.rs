@@ -18,21 +18,21 @@ const FIELDS: [&str; 14] = [
     "name", "hint", "slider", "choice", "button", "key", "do", "words", "speed", "run", "from", "figure", "outcomes",
     "after",
 ];
-/// Stands for the value in `do` and `words`.
+/// The placeholder for the control's value in the fields `do` and `words`.
 const VALUE: &str = "{}";
 const MAX_STOPS: usize = 128;
-/// More options do not fit in one row.
+/// The maximum number of options of a choice. More do not fit in one row.
 const MAX_OPTIONS: usize = 5;
-/// How long the run plays after a use, on the wall clock, unless the file says it.
+/// The default wall-clock time for which the run plays after a control is used.
 const WATCHED_MS: u64 = 30_000;
-/// How long the run plays after a record with a typed key, in milliseconds on the wall clock. The picture rests while
-/// that record is in sight.
+/// The default wall-clock time for which the run plays after sending a record with a typed key. Playback pauses while
+/// that record is still visible.
 const KEY_WATCHED_MS: u64 = 2_500;
 /// How long the run plays until an outcome is shown, in milliseconds on the wall clock.
 const AWAITED_MS: u64 = 2_000;
 
 impl Control {
-    /// Reads the control of the step with that number, from 1, and that clip.
+    /// Reads the control of a step. `step` is the step's number from 1, and `clip` is the time range that it plays.
     pub(crate) fn read(
         table: &mut Table,
         (step, clip): (usize, &Range<Micros>),
@@ -183,7 +183,7 @@ fn read_range(value: &Value, faults: &mut Faults) -> Result<impl Iterator<Item =
     Ok((from?..=to?).step_by(by.unwrap_or(1) as usize))
 }
 
-/// Reads `do`, which is one effect or a list of them, for that value.
+/// Reads `do`, which is one effect or a list of them, with `value` substituted for `{}`.
 fn read_effects(effects: &Value, value: &str, known: &Known) -> FieldResult<Vec<ControlEffect>> {
     let items = if effects.is_list() {
         effects.list()?

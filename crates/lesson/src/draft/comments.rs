@@ -29,15 +29,15 @@ pub(super) fn keep(document: &mut DocumentMut, change: impl FnOnce(&mut Document
         return;
     }
     let same_bytes = before.bytes().zip(after.bytes()).take_while(|(a, b)| a == b).count();
-    // The empty line shows that they are not about what follows.
+    // The blank line shows that the restored comments are not about what follows.
     after.insert_str(line_start(&after, same_bytes), &format!("{}\n\n", lost.join("\n")));
     if let Ok(with_comments) = after.parse() {
         *document = with_comments;
     }
 }
 
-/// The start of the line with that byte, outside of strings. Below a `[[header]]` it is the start of the header, which
-/// only looks like the removed one.
+/// Returns the start of the line that contains `byte`, ignoring line breaks inside strings. Directly below a
+/// `[[header]]`, returns the start of the header, because that header only looks like the removed one.
 fn line_start(text: &str, byte: usize) -> usize {
     let line_ends = Source::new(text)
         .lex()

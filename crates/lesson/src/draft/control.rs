@@ -6,14 +6,14 @@ use toml_edit::{Item, Table};
 /// A kind of control that the editor offers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ControlExample {
-    /// What the editor calls it: `Slider`.
+    /// The name shown in the editor: `Slider`.
     pub title: &'static str,
     /// The control's fields, as in a file. The first one is its label.
     fields: &'static str,
 }
 
 impl ControlExample {
-    /// One for each kind of control.
+    /// One example for each kind of control.
     pub const ALL: [Self; 4] = [
         Self {
             title: "Slider",
@@ -35,7 +35,8 @@ impl ControlExample {
 }
 
 impl Draft {
-    /// Gives a step that control, in place of any other. Returns the field of its label.
+    /// Adds the example control to a step, replacing any existing control. Returns the path of the control's label
+    /// field.
     pub fn add_control(&mut self, step: usize, example: ControlExample) -> FieldPath {
         let (step, fields) = (FieldPath::step(step), example.fields.parse::<toml_edit::DocumentMut>());
         let table: Table = fields
@@ -53,7 +54,7 @@ impl Draft {
         label
     }
 
-    /// Whether the field is a table, and no list or single value.
+    /// Whether the field is a table, rather than a list or a single value.
     #[must_use]
     pub fn is_table(&self, path: &FieldPath) -> bool {
         self.item(path).is_some_and(Item::is_table_like)

@@ -24,32 +24,33 @@ impl Draft {
         self.item(path).is_some()
     }
 
-    /// A text, or a number as it is written. Empty if there is no such field.
+    /// Returns a field as text: a string without its quotes, or a number. Empty if there is no such field.
     #[must_use]
     pub fn text(&self, path: &FieldPath) -> String {
         self.item(path).map(plain_text).unwrap_or_default()
     }
 
-    /// The paths of the entries of a list. None if there is no such list.
+    /// Returns the paths of the entries of a list. Empty if there is no such list.
     #[must_use]
     pub fn entries(&self, path: &FieldPath) -> Vec<FieldPath> {
         let count = self.item(path).and_then(list::len).unwrap_or(0);
         (0..count).map(|index| path.index(index)).collect()
     }
 
-    /// A field that holds seconds.
+    /// Reads a field that is written in seconds. Returns `None` if it is missing or invalid.
     pub(super) fn micros(&self, path: &FieldPath) -> Option<Micros> {
         parse_seconds(&self.text(path)).ok()
     }
 
-    /// Sets a text. An empty field keeps its place and its comments, and is left out of [`Draft::file`].
+    /// Sets a string field. An empty field keeps its position and its comments, but is left out of [`Draft::file`].
     pub fn set_text(&mut self, path: &FieldPath, text: &str) {
         if text != self.text(path) {
             self.set(path, text.into());
         }
     }
 
-    /// Sets a number as a person has typed it. What is no number becomes a text, and so a mistake.
+    /// Sets a field to a number that the user has typed. Other input is stored as a string, and so is reported as a
+    /// mistake.
     pub fn set_number(&mut self, path: &FieldPath, typed: &str) {
         // TOML has no `.5` and no `05`.
         let number = match (typed.parse::<u64>(), typed.parse::<f64>()) {
@@ -66,7 +67,8 @@ impl Draft {
         self.set_number(path, &format_seconds(micros));
     }
 
-    /// Replaces a value and keeps the comments around it, or adds it. A list of texts is made and filled as needed.
+    /// Replaces a value and keeps the comments around it, or adds the value if it is missing. A list is created and
+    /// padded with empty strings as needed.
     pub(super) fn set(&mut self, path: &FieldPath, mut value: Value) {
         if let Some(old) = self.item(path) {
             let may_have_comments_inside = old.is_table_like() || list::len(old).is_some();
@@ -97,7 +99,7 @@ impl Draft {
             Some(Item::Table(table)) => _ = table.insert(name, item),
             Some(Item::Value(Value::InlineTable(table))) => {
                 if let Ok(value) = item.into_value() {
-                    // Or the space before the closing brace would be left before a comma.
+                    // Otherwise the space before the closing brace would end up before a comma.
                     if let Some((_, last)) = table.iter_mut().last()
                         && last.decor().suffix().and_then(|text| text.as_str()) == Some(" ")
                     {
@@ -116,7 +118,7 @@ impl Draft {
         }
     }
 
-    /// Moves a new field at the top of the file behind those that come before it in the built-in lessons.
+    /// Moves a new top-level field after the fields that precede it in the built-in lessons.
     fn move_into_order(&mut self, name: &str) {
         let earlier: Vec<&str> = FIELDS.into_iter().take_while(|field| *field != name).collect();
         let mut order: Vec<String> = self.document.iter().map(|(key, _)| key.to_owned()).collect();
@@ -127,7 +129,7 @@ impl Draft {
         self.document.sort_values_by(|a, _, b, _| rank(a).cmp(&rank(b)));
     }
 
-    /// Lets the tables be written in the order of their lists, and no longer in that of the opened file.
+    /// Makes the tables be written in the order of their lists, instead of their order in the opened file.
     pub(super) fn order_tables(&mut self) {
         struct ForgetPositions;
         impl VisitMut for ForgetPositions {

@@ -1,7 +1,7 @@
-//! Keeps the order of settings.
+//! Preserves the order of the settings in a draft.
 //!
-//! `toml_edit` reads `group.id` and `group.protocol` as one table, and writes them side by side. So a draft holds the
-//! name of a setting as one quoted key, which means the same in a lesson, and writes it with its dots again.
+//! `toml_edit` reads `group.id` and `group.protocol` as one table, and writes them next to each other. So a draft holds
+//! the name of each setting as one quoted key, which means the same in a lesson, and writes it back as a dotted key.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,10 +9,11 @@ use tiny_sort::stable::sort_by_key;
 use toml::de::DeTable;
 use toml_edit::{Document, Item, Key};
 
-/// How the author wrote each name of a setting.
+/// Maps the name of each setting to its TOML key as the author spelled it.
 pub(super) type KeySpellings = BTreeMap<String, String>;
 
-/// Quotes the names of settings. `None` if the text is not TOML.
+/// Rewrites the name of each setting as one quoted TOML key. Returns the new text and the original spellings, or `None`
+/// if `text` is not TOML.
 pub(super) fn quote(text: &str) -> Option<(String, KeySpellings)> {
     let mut spellings = KeySpellings::new();
     let quoted = respell(&quote_large_seed(text), |name, written| {
@@ -22,7 +23,7 @@ pub(super) fn quote(text: &str) -> Option<(String, KeySpellings)> {
     Some((quoted, spellings))
 }
 
-/// The reverse of [`quote`]. A new setting gets dots.
+/// Restores the key spellings that [`quote`] replaced. A new setting is written as a dotted key.
 pub(super) fn unquote(text: &str, spellings: &KeySpellings) -> String {
     let dotted = respell(text, |name, _| {
         spellings.get(name).map_or(name, String::as_str).to_owned()
@@ -32,7 +33,8 @@ pub(super) fn unquote(text: &str, spellings: &KeySpellings) -> String {
     valid.unwrap_or_else(|| text.to_owned())
 }
 
-/// Replaces the key of each setting. `spell` gets its name, and the key as it is written.
+/// Replaces the TOML key of each setting with the result of `spell`, which gets the setting's name and the key as
+/// written. Returns `None` if `text` is not TOML.
 fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<String> {
     let document = Document::parse(text).ok()?;
     let lists = ["topic", "group"].map(|name| document.get(name).and_then(Item::as_array_of_tables));
@@ -59,7 +61,8 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
     Some(respelled + &text[done..])
 }
 
-/// `toml_edit` refuses integers from 2⁶³ on. A lesson may have such a seed, with or without quotes.
+/// Quotes a `seed` of 2⁶³ or more, because `toml_edit` rejects such integers. A lesson may have its seed with or
+/// without quotes.
 fn quote_large_seed(text: &str) -> String {
     let mut quoted = text.to_owned();
     if let Ok(root) = DeTable::parse(text)

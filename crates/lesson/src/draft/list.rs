@@ -1,7 +1,7 @@
-//! Changes lists in both of TOML's forms: `name = [{ … }]` and `[[name]]`.
+//! Edits lists in both of TOML's forms: `name = [{ … }]` and `[[name]]`.
 //!
-//! In the first form, `toml_edit` stores a comment at the end of a line in front of the next entry. Here it stays in
-//! its line.
+//! In the first form, `toml_edit` stores an end-of-line comment as a prefix of the next entry. This module keeps such a
+//! comment on its original line.
 
 use toml_edit::{Array, Item, Value};
 
@@ -13,7 +13,7 @@ pub(super) fn len(item: &Item) -> Option<usize> {
     }
 }
 
-/// Adds an entry, on a line of its own. An index behind the end means the end.
+/// Inserts an entry on a line of its own. An index past the end appends it.
 pub(super) fn insert(list: &mut Item, index: usize, entry: Value) {
     match (list, entry) {
         (Item::ArrayOfTables(tables), Value::InlineTable(entry)) => {
@@ -43,7 +43,8 @@ pub(super) fn remove(list: &mut Item, index: usize) {
     }
 }
 
-/// What stands in front of an entry, or of the closing bracket: the rest of the line before, and the lines below it.
+/// Returns the whitespace and comments before the entry at `index`, or before the closing bracket, in two parts: the
+/// rest of the previous line, and the lines below it.
 fn gap(array: &Array, index: usize) -> (String, String) {
     let (text, indent) = match array.get(index) {
         Some(entry) => (entry.decor().prefix(), "\n  "),

@@ -1,4 +1,4 @@
-//! What a step of a draft marks in its picture.
+//! Reads and edits the highlights of a step in a lesson draft.
 
 use super::{Draft, FieldPath};
 use crate::{Pointer, Scenario, Target};
@@ -8,16 +8,16 @@ use toml_edit::{InlineTable, Item};
 /// An entry of a step's `highlight`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DraftMark {
-    /// The entry: a text, or a table.
+    /// The path of the entry, which is a string or a table.
     pub path: FieldPath,
-    /// What it marks, as the file writes it.
+    /// The highlighted target as written in the file, such as `broker 3`.
     pub target: String,
-    /// Empty if it has none.
+    /// The label of the highlight. Empty if there is none.
     pub label: String,
 }
 
 impl Draft {
-    /// The marks of a step, without the entry by which an older file names its view.
+    /// Returns the highlights of a step, except the entry that older files use to name the step's view.
     #[must_use]
     pub fn marks(&self, step: usize) -> Vec<DraftMark> {
         let mark = |path: FieldPath| DraftMark {
@@ -34,8 +34,8 @@ impl Draft {
         entries.into_iter().map(mark).filter(|mark| !is_view(mark)).collect()
     }
 
-    /// Marks a thing, unless the step marks it already. `name` is a target, with the place of a broker for its id.
-    /// Returns the field of the label.
+    /// Adds a highlight of the target `name`, unless the step already has one. `name` refers to a broker by index,
+    /// which is converted to the broker's id. Returns the path of the label field.
     pub fn add_mark(&mut self, step: usize, name: &str) -> FieldPath {
         let id = |place| {
             let run = self.scenario_of_run();

@@ -4,7 +4,7 @@ use super::{Counted, Draft, FieldPath};
 use crate::Metric;
 use toml_edit::InlineTable;
 
-/// `under_replicated` gives `Under replicated`.
+/// Returns the default display name for a measure: `under_replicated` gives `Under replicated`.
 fn usual_name(measure: &str) -> String {
     let mut name: String = measure.replace('_', " ").chars().take(Metric::LONGEST_NAME).collect();
     if let Some(first) = name.get_mut(..1) {
@@ -14,7 +14,8 @@ fn usual_name(measure: &str) -> String {
 }
 
 impl Draft {
-    /// Gives a step that measure of the whole run as its metric, in place of any other. Returns the field of its name.
+    /// Sets the metric of a step to `measure`, taken over the whole run, replacing any other metric. Returns the path
+    /// of its name field.
     pub fn add_metric(&mut self, step: usize, measure: &str) -> FieldPath {
         let metric = FieldPath::step(step).key("figure");
         let fields = [("name", usual_name(measure)), ("observe", measure.to_owned())];
@@ -22,7 +23,8 @@ impl Draft {
         metric.key("name")
     }
 
-    /// Call it before a checkpoint counts something else. The name of a metric follows, unless it is the author's.
+    /// Updates the name of a step's metric to match `counted`, unless the author has chosen the name. Call it before
+    /// changing what the checkpoint counts.
     pub(super) fn rename_metric(&mut self, checkpoint: &FieldPath, counted: &Counted) {
         let name = checkpoint.key("name");
         if checkpoint.ends_with("figure") && self.text(&name) == usual_name(&self.counted(checkpoint).observe) {

@@ -9,15 +9,15 @@ use toml_edit::{Document, Key};
 
 /// A mistake in a draft. Displays as `step 2, choice 1: why is empty`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct DraftMistake {
-    /// The field that is wrong or missing, or the table that it is about.
+    /// The field that is wrong or missing, or the table that the mistake is about.
     pub path: FieldPath,
-    /// What is wrong.
     pub message: String,
 }
 
 impl Draft {
-    /// The mistakes of [`Draft::file`], except those that only its run shows.
+    /// Returns the mistakes in [`Draft::file`], except those that only show when the lesson is run.
     #[must_use]
     pub fn mistakes(&self) -> Vec<DraftMistake> {
         let file = self.file();
@@ -29,7 +29,8 @@ impl Draft {
 }
 
 impl DraftMistake {
-    /// Finds the fields for messages about `file`. Each has a line and a column, from 1.
+    /// Finds the field of `file` that each message refers to. A message comes with its line and column, both counted
+    /// from 1.
     pub fn locate(file: &str, messages: impl IntoIterator<Item = (usize, usize, String)>) -> Vec<Self> {
         let starts = field_starts(file);
         let locate = |(line, column, message): (usize, usize, String)| {
@@ -49,7 +50,7 @@ impl DraftMistake {
 
     fn new(mut path: FieldPath, mut message: String) -> Self {
         if message == NEEDS_BOUNDS && path.passes("choices") {
-            // The form has other words for bounds than a file has.
+            // The editor's form labels the bounds differently from the file.
             message = "say for which numbers it is right".to_owned();
             path = path.parent().unwrap_or_default().key("at_least");
         } else if let Some((_, missing)) = message.strip_suffix('"').and_then(|rest| rest.split_once(" needs \"")) {

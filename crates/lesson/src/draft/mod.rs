@@ -44,7 +44,7 @@ const LONGEST_ID: usize = 40;
 pub struct Draft {
     document: DocumentMut,
     spellings: KeySpellings,
-    /// `toml_edit` writes only `\n`.
+    /// Whether the original file has CRLF line ends. They must be restored, because `toml_edit` writes only LF.
     has_crlf: bool,
 }
 
@@ -90,7 +90,7 @@ impl Draft {
         })
     }
 
-    /// Whether the lists and tables that the forms walk through are lists and tables.
+    /// Whether the fields that the editor's forms expect to be lists and tables have those types.
     fn fits_forms(&self) -> bool {
         let is_table = |path: &FieldPath| self.item(path).is_none_or(Item::is_table_like);
         let is_list = |path: &FieldPath| self.item(path).is_none_or(|item| list::len(item).is_some());
@@ -141,8 +141,8 @@ impl Draft {
         format!("{}.toml", self.id())
     }
 
-    /// The file to play or to save. It leaves out the fields that the author has emptied. It has a title, an id and a
-    /// summary, and its run lasts until the end of the last step.
+    /// Returns the completed file, to play or to save. Fields that the author has emptied are left out, a missing
+    /// title, id or summary is filled in, and the run lasts at least until the end of the last step.
     #[must_use]
     pub fn file(&self) -> String {
         let mut draft = self.clone();
@@ -189,9 +189,9 @@ impl fmt::Display for Draft {
     }
 }
 
-/// `Übung 3: acks` gives `ubung-3-acks`.
+/// Converts a title to a slug: `Übung 3: acks` gives `ubung-3-acks`.
 fn id_from_title(title: &str) -> String {
-    // An accent may also follow its letter.
+    // Remove combining accents, which follow their letter as separate characters.
     let letters = secular::lower_lay_string(title).replace(|letter| ('\u{300}'..='\u{36f}').contains(&letter), "");
     let words = letters.split(|letter: char| !letter.is_ascii_alphanumeric());
     let mut id = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");

@@ -1,10 +1,10 @@
-//! The address of a field in a lesson's file.
+//! The path of a field in a lesson's TOML file.
 
 use super::list;
 use std::fmt;
 use toml_edit::Item;
 
-/// The way from the top of a file to a field, a table or an entry of a list. Displays as `step.0.ask.question`.
+/// The path from the root of a TOML file to a field, a table or a list entry. Displays as `step.0.ask.question`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct FieldPath(Vec<Segment>);
 
@@ -15,25 +15,25 @@ pub(super) enum Segment {
 }
 
 impl FieldPath {
-    /// A field at the top of the file.
+    /// Returns the path of the top-level field `name`.
     #[must_use]
     pub fn new(name: &str) -> Self {
         Self::default().key(name)
     }
 
-    /// The step with that index, from 0.
+    /// Returns the path of the step at `index`, counted from 0.
     #[must_use]
     pub fn step(index: usize) -> Self {
         Self::new("step").index(index)
     }
 
-    /// A field of this table.
+    /// Returns the path of the field `name` in this table.
     #[must_use]
     pub fn key(&self, name: &str) -> Self {
         self.join(Segment::Key(name.to_owned()))
     }
 
-    /// An entry of this list, from 0.
+    /// Returns the path of the entry at `index` in this list, counted from 0.
     #[must_use]
     pub fn index(&self, index: usize) -> Self {
         self.join(Segment::Index(index))
@@ -43,13 +43,13 @@ impl FieldPath {
         Self(self.0.iter().cloned().chain([segment]).collect())
     }
 
-    /// The table or list that contains this. `None` for the file itself.
+    /// Returns the path of the enclosing table or list, or `None` for the root of the file.
     #[must_use]
     pub fn parent(&self) -> Option<Self> {
         self.0.split_last().map(|(_, rest)| Self(rest.to_vec()))
     }
 
-    /// Whether it leads to that field at the top of the file, or into it.
+    /// Whether the path starts with the top-level field `name`.
     #[must_use]
     pub fn starts_with(&self, name: &str) -> bool {
         matches!(self.0.first(), Some(Segment::Key(key)) if key == name)
@@ -67,7 +67,8 @@ impl FieldPath {
         matches!(self.last(), Some(Segment::Key(key)) if key == name)
     }
 
-    /// The index behind the list `name`, if the path leads through that list.
+    /// Returns the index of the entry in the list `name` that the path goes through, or `None` if it does not go
+    /// through that list.
     pub(super) fn index_in(&self, name: &str) -> Option<usize> {
         self.0.windows(2).find_map(|pair| match pair {
             [Segment::Key(key), Segment::Index(index)] if key == name => Some(*index),

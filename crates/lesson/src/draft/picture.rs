@@ -1,10 +1,10 @@
-//! What a step of a draft shows: its view, and the details in its picture.
+//! Reads and edits the view of a step in a draft, and the details that its picture draws.
 
 use super::{Draft, FieldPath};
 use crate::{Detail, Details, Target, ViewId};
 use toml_edit::Array;
 
-/// The view of a lesson that names none.
+/// The default view, for a lesson that names none.
 const USUAL_VIEW: &str = "brokers";
 
 impl Draft {
@@ -13,19 +13,19 @@ impl Draft {
         ViewId::of_the_run().map(ViewId::name).find(|view| *view == name)
     }
 
-    /// The view of all steps that name none.
+    /// Returns the lesson's view, which applies to every step that does not name its own.
     #[must_use]
     pub fn lesson_view(&self) -> &'static str {
         self.named_view(&FieldPath::new("view")).unwrap_or(USUAL_VIEW)
     }
 
-    /// The highlight by which an older file names the view of a step, and that view.
+    /// Returns the path of the highlight entry that older files use to name a step's view, and the name of that view.
     fn view_highlight(&self, step: usize) -> Option<(FieldPath, &'static str)> {
         let mut highlights = self.entries(&FieldPath::step(step).key("highlight")).into_iter();
         highlights.find_map(|path| self.text(&path).parse::<Target>().ok()?.view().map(|view| (path, view)))
     }
 
-    /// The view that the class sees in a step.
+    /// Returns the view that a step shows: its own, or else the lesson's.
     #[must_use]
     pub fn step_view(&self, step: usize) -> &'static str {
         let own = self.named_view(&FieldPath::step(step).key("view"));
@@ -33,7 +33,7 @@ impl Draft {
         own.or_else(older).unwrap_or(self.lesson_view())
     }
 
-    /// Lets a step show that view. The file names it only if the lesson has another one.
+    /// Sets the view of a step. The file names it only if it differs from the lesson's view.
     pub fn set_step_view(&mut self, step: usize, view: &str) {
         if view == self.step_view(step) {
             return;
@@ -49,7 +49,7 @@ impl Draft {
         }
     }
 
-    /// The details that the class sees in a step: its own, or else those of the step before.
+    /// Returns the details that a step's picture draws: the step's own list, or else that of the previous step.
     #[must_use]
     pub fn step_details(&self, step: usize) -> Details {
         let mut lists = (0..=step).rev().map(|step| FieldPath::step(step).key("draw"));
@@ -63,7 +63,7 @@ impl Draft {
             .collect()
     }
 
-    /// Lets a step draw a detail, or leave it out. Later steps without a list of their own follow.
+    /// Turns a detail of a step's picture on or off. Later steps without a list of their own inherit the change.
     pub fn set_detail(&mut self, step: usize, detail: Detail, is_drawn: bool) {
         let before = self.step_details(step);
         let is_wanted = |other: &Detail| if *other == detail { is_drawn } else { before.has(*other) };

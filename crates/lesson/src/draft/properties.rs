@@ -1,13 +1,14 @@
-//! Random changes to a draft.
+//! A property test that applies random edits to a draft.
 
 use super::tests::{commented, file_with_all_comments};
 use super::{Draft, FieldPath};
 use proptest::prelude::*;
 
-/// Small numbers, one that is too large, and texts with all that TOML has to escape.
+/// A regex for typed input: small numbers, a number that is too large, and strings with the characters that TOML has to
+/// escape.
 const TYPED: &str = r#"[0-9]{0,2}|[0-9]{25}|[a#'"\\\r\n\[é.-]{0,8}"#;
 
-/// Does what one button or field of the editor does.
+/// Applies one edit, as a button or field of the editor would. `kind` selects the edit.
 fn change(draft: &mut Draft, kind: u8, number: usize, text: &str) {
     let index = number % draft.step_count().max(1);
     let (step, condition) = (FieldPath::step(index), draft.conditions(index).pop());

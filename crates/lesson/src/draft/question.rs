@@ -8,7 +8,8 @@ use toml_edit::{Array, InlineTable, Item, Table};
 const MIN_CHOICES: usize = 2;
 const BOUNDS: [&str; 2] = ["at_least", "at_most"];
 
-/// What a checkpoint counts. Each field is as in the file, and empty if the file does not have it.
+/// The measure that a checkpoint (an assertion about a run) observes, and its scope. Each field is the text from the
+/// file, or empty if absent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Counted {
     /// The name of the measure.
@@ -21,18 +22,18 @@ pub struct Counted {
     pub partition: String,
     /// The key of the records.
     pub key: String,
-    /// The number of the step from which it counts, from 1.
+    /// The number of the step at which counting starts. The first step is 1.
     pub since: String,
 }
 
 impl Counted {
-    /// The measure, unless its name is wrong.
+    /// Looks up the measure. Returns `None` if `observe` names no known measure.
     #[must_use]
     pub fn measure(&self) -> Option<&'static Measure> {
         Measure::named(&self.observe).ok()
     }
 
-    /// Returns this with another measure: of the whole run if possible, and else of partition 0.
+    /// Returns a clone that observes the measure `name`: over the whole run if possible, otherwise for partition 0.
     #[must_use]
     pub fn with_measure(&self, name: &str) -> Self {
         let needs_partition = Measure::named(name).is_ok_and(|measure| measure.of == MeasureScope::Partition);
@@ -44,19 +45,20 @@ impl Counted {
         }
     }
 
-    /// Whether the measure exists without a partition and a key.
+    /// Whether the measure can be observed without naming a partition or a key.
     #[must_use]
     pub fn allows_whole_run(&self) -> bool {
         self.measure().is_some_and(|measure| measure.allows(false, false))
     }
 
-    /// Whether the form asks for a partition.
+    /// Whether the editor's form has a field for the partition.
     #[must_use]
     pub fn offers_partition(&self) -> bool {
         self.measure().is_some_and(|measure| measure.allows(true, false))
     }
 
-    /// Whether the form asks for a key: the measure is kept by key, or the file has one.
+    /// Whether the editor's form has a field for the record key: the measure can be observed per key, or the file
+    /// already names a key.
     #[must_use]
     pub fn offers_key(&self) -> bool {
         let is_by_key = |measure: &Measure| {
@@ -76,7 +78,7 @@ impl Draft {
         (0..MIN_CHOICES).for_each(|_| _ = self.add_choice(step));
     }
 
-    /// Gives a step a question for a number.
+    /// Gives a step a question whose answer is a number.
     pub fn ask_for_number(&mut self, step: usize) {
         let ask = self.add_question(step);
         self.set(&ask.key("number"), InlineTable::from_iter([("observe", "lost")]).into());
@@ -102,13 +104,13 @@ impl Draft {
         self.choices(step).len() < MAX_CHOICES
     }
 
-    /// Whether the question may have one choice less.
+    /// Whether a choice can be removed from the step's question.
     #[must_use]
     pub fn can_remove_choice(&self, step: usize) -> bool {
         self.choices(step).len() > MIN_CHOICES
     }
 
-    /// Adds an empty choice that counts the same as the first one. Returns its path.
+    /// Adds an empty choice to a step's question, observing the same measure as the first choice. Returns its path.
     pub fn add_choice(&mut self, step: usize) -> FieldPath {
         let counted = self.conditions(step).first().map(|first| self.counted(first));
         let mut choice = InlineTable::from_iter([("answer", ""), ("why", "")]);
@@ -125,14 +127,15 @@ impl Draft {
         choices.index(index)
     }
 
-    /// The checkpoints of all choices of a step's question.
+    /// Returns the paths of the `when` conditions of all choices of a step's question.
     #[must_use]
     pub fn conditions(&self, step: usize) -> Vec<FieldPath> {
         let choices = self.choices(step).into_iter();
         choices.flat_map(|choice| self.entries(&choice.key("when"))).collect()
     }
 
-    /// Whether all choices count the same. Those from a file may each count something else.
+    /// Whether all choices of a step's question observe the same measure and scope. In a hand-written file they may
+    /// differ.
     #[must_use]
     pub fn choices_count_the_same(&self, step: usize) -> bool {
         let counted: Vec<Counted> = self.conditions(step).iter().map(|path| self.counted(path)).collect();
@@ -141,7 +144,7 @@ impl Draft {
             .is_some_and(|first| counted.iter().all(|other| other == first))
     }
 
-    /// What a checkpoint counts.
+    /// Returns the measure and scope that the checkpoint at this path observes.
     #[must_use]
     pub fn counted(&self, checkpoint: &FieldPath) -> Counted {
         let text = |name| self.text(&checkpoint.key(name));
@@ -155,7 +158,7 @@ impl Draft {
         }
     }
 
-    /// Changes what a checkpoint counts. Its bounds stay.
+    /// Sets the measure and scope that a checkpoint observes. Its bounds are kept.
     pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &Counted) {
         self.rename_metric(checkpoint, counted);
         self.set_text(&checkpoint.key("observe"), &counted.observe);
@@ -186,7 +189,8 @@ impl Draft {
         }
     }
 
-    /// A draft whose only step is the clip of `step`. So unfinished texts do not matter.
+    /// Returns a draft with the same run and one step, which has only the time range, topic and group of `step`.
+    /// Unfinished texts then cannot make it invalid.
     pub(super) fn only_clip(&self, step: usize) -> Self {
         let mut draft = self.only_run();
         let (original, copy) = (FieldPath::step(step), FieldPath::step(draft.push_step(0, "?", "?")));
@@ -198,7 +202,8 @@ impl Draft {
         draft
     }
 
-    /// A file with the run and the clip of that step. It stays the same while the author writes texts.
+    /// Returns a lesson file with only the run and the clip (the time range) of `step`. The file does not change while
+    /// the author edits texts.
     #[must_use]
     pub fn file_of_clip(&self, step: usize) -> String {
         let mut draft = self.only_clip(step);
@@ -206,7 +211,8 @@ impl Draft {
         draft.file()
     }
 
-    /// A file whose only step is the clip of `step`, and asks for that number.
+    /// Returns a lesson file whose only step plays the clip of `step`, with a question whose answer is the value of
+    /// `counted`.
     #[must_use]
     pub fn file_asking_for(&self, step: usize, counted: &Counted) -> String {
         let mut draft = self.only_clip(step);

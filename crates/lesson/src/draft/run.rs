@@ -1,4 +1,4 @@
-//! The part of a draft that makes its run: seed, length, settings and script.
+//! The part of a draft that defines its simulation run: seed, duration, settings and script.
 
 use super::field::plain_text;
 use super::path::{FieldPath, walk};
@@ -15,20 +15,20 @@ const RUN_FIELDS: [&str; 6] = ["seed", "until", "settings", "topic", "group", "s
 /// An action, a record or a burst in the script of a draft.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScriptEntry {
-    /// The entry's place in the file, for [`Draft::remove`].
+    /// The entry's path in the file, for [`Draft::remove`].
     pub path: FieldPath,
-    /// When it happens.
+    /// The simulated time at which the entry takes effect.
     pub at_us: Micros,
-    /// What happens: `crash:b3`, `rate = 50`, `send anna: Hi`.
+    /// A short description of the entry, such as `crash:b3`, `rate = 50` or `send anna: Hi`.
     pub text: String,
 }
 
 impl Draft {
-    /// A new draft with the run of this one, without its comments.
+    /// Returns a new draft with only the run of this one, without comments.
     ///
     /// # Errors
     ///
-    /// The mistakes of that run.
+    /// Returns the mistakes in the run, if it is invalid.
     pub fn new_with_same_run(&self) -> Result<Self, String> {
         let file = self.scenario_of_run()?.to_toml();
         let mut draft = Self::open(&file)?.only_run();
@@ -36,7 +36,7 @@ impl Draft {
         Ok(draft)
     }
 
-    /// The run and the title, without steps.
+    /// Returns a clone with only the title and the fields that define the run, so without steps.
     #[must_use]
     pub fn only_run(&self) -> Self {
         let mut draft = self.clone();
@@ -49,15 +49,17 @@ impl Draft {
         Scenario::parse(&self.only_run().file()).map_err(|errors| errors.to_string())
     }
 
-    /// Takes the run of a file that [`Scenario::to_toml`] has written. Only the lines that differ are changed.
+    /// Replaces the draft's run with that of `file`, which [`Scenario::to_toml`] has written. Only the lines that
+    /// differ are changed.
     ///
     /// # Errors
     ///
-    /// The mistakes of that file. The draft stays as it is.
+    /// Returns the mistakes in `file`, and leaves the draft unchanged.
     pub fn take_run(&mut self, file: &str) -> Result<(), String> {
         let after = Self::open(file)?;
         let wanted = after.scenario_of_run()?;
-        // The writer leaves out defaults and has its own spelling. So its files are compared, and not the author's.
+        // `to_toml` omits defaults and has its own formatting, so compare two of its outputs rather than the author's
+        // text.
         if let Ok(before) = self.scenario_of_run().and_then(|own| Self::open(&own.to_toml())) {
             let mut merged = self.clone();
             merged.apply_differences(&before, &after);
@@ -113,7 +115,8 @@ impl Draft {
         }
     }
 
-    /// `[[topic]]` or `[[group]]`.
+    /// Applies the differences between `before` and `after` to the `[[topic]]` or `[[group]]` tables, matching them by
+    /// name.
     fn apply_named_tables(&mut self, list: &str, before: &Self, after: &Self) {
         let path = FieldPath::new(list);
         let names = |draft: &Self| -> Vec<String> {
@@ -176,7 +179,7 @@ impl Draft {
         at_us.or_else(|| self.micros(&entry.key("from"))).unwrap_or(0)
     }
 
-    /// All that happens in the run, by time.
+    /// Returns all actions, records and bursts of the script, sorted by time.
     #[must_use]
     pub fn script(&self) -> Vec<ScriptEntry> {
         let mut script = Vec::new();
@@ -198,7 +201,8 @@ impl Draft {
     }
 }
 
-/// Each value inside an item as `min.insync.replicas = 2`, sorted. The spelling in the file makes no difference.
+/// Returns each value inside `item` as a normalised line such as `min.insync.replicas = 2`, sorted, so that formatting
+/// does not affect comparisons.
 fn assignments(item: &Item) -> Vec<String> {
     let mut all = Vec::new();
     walk(item, &FieldPath::default(), &mut |path, item| {

@@ -9,15 +9,15 @@ use partitura_engine::sim::Selection;
 use tiny_sort::stable::sort_by_key;
 use toml_edit::{ArrayOfTables, Item, Table};
 
-/// A recorded step starts and ends at whole milliseconds.
+/// One millisecond. The start and end of a recorded step are rounded to it.
 const MILLISECOND_US: Micros = 1_000;
-/// The fields of a step that describe its run.
+/// The fields of a step that depend on what happens in the run.
 const MARKS_AND_CHECKS: [&str; 7] = ["highlight", "figure", "rest", "skip", "fast", "shows", "expect"];
 
-/// What the page shows while a step is recorded.
+/// The state of the page at the moment when the author records a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StepRecording {
-    /// The moment of the run.
+    /// The current simulated time.
     pub now_us: Micros,
     /// The speed of the playback.
     pub speed: Speed,
@@ -40,27 +40,28 @@ impl Draft {
         self.micros(&FieldPath::step(step).key("at")).unwrap_or(0)
     }
 
-    /// The end of a step's clip.
+    /// Returns the simulated time at which a step stops playing.
     #[must_use]
     pub fn step_end(&self, step: usize) -> Micros {
         let length_us = self.micros(&FieldPath::step(step).key("run")).unwrap_or(0);
         self.step_start(step).saturating_add(length_us)
     }
 
-    /// The latest end of a clip; 0 without steps.
+    /// Returns the latest end time of any step, or 0 if there are no steps.
     #[must_use]
     pub fn end_of_steps(&self) -> Micros {
         let ends = (0..self.step_count()).map(|step| self.step_end(step));
         ends.max().unwrap_or(0)
     }
 
-    /// Adds a step without words, behind all steps that do not start later. Returns its index.
+    /// Adds a step without title or text at `now_us`, after all steps that start no later. Returns its index.
     pub fn add_step(&mut self, now_us: Micros) -> usize {
         let last = self.push_step(now_us - now_us % MILLISECOND_US, "", "");
         self.sort_steps()[last]
     }
 
-    /// Adds the task of a handout as the first step. Without other steps, it is at `now_us`.
+    /// Adds the task of a handout as the first step. The step starts with the existing first step, or at `now_us` if
+    /// there is none.
     pub fn add_task(&mut self, task: &str, now_us: Micros) {
         let at_us = if self.step_count() > 0 {
             self.step_start(0)
@@ -82,7 +83,7 @@ impl Draft {
         index
     }
 
-    /// Lets a step last until now, and show what the page shows.
+    /// Makes a step end at the page's current time, and stores the page's speed, topic, group and view in it.
     pub fn record_step(&mut self, index: usize, page: &StepRecording) {
         let step = FieldPath::step(index);
         match page.now_us.saturating_sub(self.step_start(index)) {
@@ -98,7 +99,7 @@ impl Draft {
         }
     }
 
-    /// Sorts the steps by their starts. Returns the new index for each old one.
+    /// Sorts the steps by start time. Returns the new index of each step, listed by old index.
     pub fn sort_steps(&mut self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.step_count()).collect();
         sort_by_key(&mut order, |step| self.step_start(*step));
@@ -110,7 +111,7 @@ impl Draft {
         new_indexes
     }
 
-    /// Removes a step, and the checkpoints that count from it.
+    /// Removes a step, and the checkpoints whose `since` refers to it.
     pub fn remove_step(&mut self, index: usize) {
         let others: Vec<usize> = (0..self.step_count()).filter(|step| *step != index).collect();
         self.remove(&FieldPath::step(index));
@@ -125,14 +126,15 @@ impl Draft {
             .any(|name| self.has(&FieldPath::step(step).key(name)))
     }
 
-    /// Removes them. They may not fit a run that the author has changed.
+    /// Removes a step's highlights, metric, skips, shown events and checkpoints, which may no longer fit after the
+    /// author has changed the run.
     pub fn remove_marks_and_checks(&mut self, step: usize) {
         for name in MARKS_AND_CHECKS {
             self.remove(&FieldPath::step(step).key(name));
         }
     }
 
-    /// `order` has the old index of each step.
+    /// Reorders the steps. `order` lists their old indexes in the new order.
     fn arrange_steps(&mut self, order: &[usize]) {
         self.change_steps(|steps| *steps = order.iter().filter_map(|old| steps.get(*old).cloned()).collect());
         self.renumber(order);
@@ -159,7 +161,8 @@ impl Draft {
         self.order_tables();
     }
 
-    /// Checkpoints name steps by number, so they get the new numbers. `order` has the old index of each step.
+    /// Updates the step numbers in `since` fields after steps were moved or removed. `order` lists the old indexes in
+    /// the new order.
     fn renumber(&mut self, order: &[usize]) {
         let (steps, mut found) = (FieldPath::new("step"), Vec::new());
         let Some(item) = self.item(&steps) else { return };

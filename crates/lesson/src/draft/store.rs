@@ -1,6 +1,7 @@
-//! Keeps drafts in a storage that several tabs share, until the author deletes them.
+//! Keeps drafts in storage that several browser tabs share, until the author deletes them.
 //!
-//! An entry is `partitura.draft:ID` → `{"file": TEXT, "turn": N}`. The latest change has the highest turn.
+//! An entry is `partitura.draft:ID` → `{"file": TEXT, "turn": N}`. `turn` is a sequence number: the latest change has
+//! the highest.
 
 use super::{Draft, stored_json};
 use serde_json::{Value, json};
@@ -9,9 +10,9 @@ use tiny_sort::stable::sort_by_key;
 
 const PREFIX: &str = "partitura.draft:";
 
-/// Texts by key, such as a browser's `localStorage`.
+/// A key-value store of strings, such as a browser's `localStorage`.
 pub trait DraftStorage {
-    /// All keys, also those that belong to others.
+    /// Returns all keys in the storage, including those that are not drafts.
     fn keys(&self) -> Vec<String>;
     /// The text under a key.
     fn get(&self, key: &str) -> Option<String>;
@@ -19,18 +20,18 @@ pub trait DraftStorage {
     fn set(&mut self, key: &str, text: &str) -> bool;
     /// Removes a key, if it is there.
     fn remove(&mut self, key: &str);
-    /// A new name that no other tab will choose.
+    /// Returns a new id that no other browser tab will choose.
     fn random_id(&mut self) -> String;
 }
 
-/// A draft with its place in the storage.
+/// A draft with its storage key.
 #[derive(Debug, Clone)]
+#[allow(missing_docs)] // Plain data.
 pub struct StoredDraft {
-    /// The lesson.
     pub draft: Draft,
     key: String,
     turn: u64,
-    /// What this tab has last read or written under the key.
+    /// The entry as this tab last read or wrote it, to detect changes by other tabs.
     seen: Option<Value>,
 }
 
@@ -46,12 +47,12 @@ impl StoredDraft {
 #[derive(Debug, Clone, Default)]
 pub struct DraftStore<S> {
     storage: S,
-    /// Drafts that the storage has refused. They last as long as this value.
+    /// Drafts that the storage refused to write. They are held only in memory.
     refused: Vec<StoredDraft>,
 }
 
 impl<S: DraftStorage> DraftStore<S> {
-    /// Gives a draft a key. [`DraftStore::keep`] stores it.
+    /// Assigns a new storage key to a draft, without storing it yet. [`DraftStore::keep`] stores it.
     pub fn create(&mut self, draft: Draft) -> StoredDraft {
         StoredDraft {
             draft,
@@ -65,7 +66,7 @@ impl<S: DraftStorage> DraftStore<S> {
         format!("{PREFIX}{}", self.storage.random_id())
     }
 
-    /// The content and the turn of an entry, unless it is damaged.
+    /// Returns the content and the sequence number (`turn`) of a stored entry, or `None` if it is missing or corrupt.
     fn entry(&self, key: &str) -> Option<(Value, u64)> {
         let mut entry: Value = serde_json::from_str(&self.storage.get(key)?).ok()?;
         let turn = entry.as_object_mut()?.remove("turn");
@@ -128,7 +129,7 @@ impl<S: DraftStorage> DraftStore<S> {
         self.storage.remove(&stored.key);
     }
 
-    /// Whether a draft would be lost if the page were closed.
+    /// Whether the storage has refused to write a draft, which would be lost if the page were closed.
     pub fn has_refused(&self) -> bool {
         !self.refused.is_empty()
     }

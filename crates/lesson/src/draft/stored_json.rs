@@ -7,12 +7,12 @@ use serde_json::Value as Json;
 use tiny_sort::stable::sort_by_key;
 use toml_edit::{Array, InlineTable, Item, Value};
 
-/// JSON has lost the order of the fields. These come first in their tables.
+/// The fields that are written first in a table, in this order, because JSON has lost the original order.
 const LEADING: [&str; 10] = [
     "name", "at", "from", "title", "question", "answer", "observe", "target", "text", "hint",
 ];
 
-/// `None` if the fields do not have the shape of a lesson.
+/// Converts a lesson stored as JSON to a draft. Returns `None` if the JSON does not have the shape of a lesson.
 pub(super) fn read(lesson: &Json) -> Option<Draft> {
     lesson["step"].as_array()?;
     let mut draft = Draft::default();
@@ -33,12 +33,12 @@ pub(super) fn read(lesson: &Json) -> Option<Draft> {
             step.insert("ask", with_headers(ask));
         }
     }
-    // That editor made the id only when it wrote the file.
+    // The old editor generated the id only when it wrote the file.
     draft.document.remove("id");
     draft.fits_forms().then_some(draft)
 }
 
-/// `[name]` for a table, and `[[name]]` for a list of tables.
+/// Converts an inline table to `[name]` form, and a list of inline tables to `[[name]]` form.
 fn with_headers(value: Value) -> Item {
     match Item::Value(value).into_table() {
         Ok(table) => Item::Table(table),
@@ -48,7 +48,8 @@ fn with_headers(value: Value) -> Item {
     }
 }
 
-/// With `has_settings`, `{"group": {"id": …}}` becomes the one key `group.id`.
+/// Converts JSON to a TOML value. With `has_settings`, nested objects are flattened: `{"group": {"id": …}}` becomes the
+/// one key `group.id`.
 fn value(json: &Json, has_settings: bool) -> Value {
     match json {
         // A gap in `remember`.

@@ -1,9 +1,9 @@
-//! Settings whose intended value is unknown because of a mistake in the file. They suppress messages about mistakes
-//! that only follow from another one.
+//! Tracks the settings whose intended value is unknown because of a mistake in the file, so that follow-up errors about
+//! them are not reported.
 
 use partitura_engine::setup::{Setting, meant};
 
-/// The settings that may have been meant to have another value.
+/// The settings whose intended value is unknown because of an earlier mistake in the file.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Doubts {
     settings: Vec<&'static str>,
@@ -33,7 +33,7 @@ impl Doubts {
         }
     }
 
-    /// Returns whether the setting may have been meant to have another value.
+    /// Whether the intended value of `setting` is unknown because of an earlier mistake.
     pub(crate) fn cover(&self, setting: impl AsRef<str>) -> bool {
         self.all || self.settings.contains(&setting.as_ref())
     }

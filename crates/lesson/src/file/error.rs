@@ -43,7 +43,8 @@ impl ScenarioErrors {
         self.errors.iter()
     }
 
-    /// The reason why a part of the file was not read, if so. That part can contain more mistakes.
+    /// Returns why a part of the file was not read, or `None` if all of it was. The unread part may contain more
+    /// mistakes.
     #[must_use]
     pub fn unread(&self) -> Option<&'static str> {
         self.unread

@@ -6,7 +6,7 @@ use super::error::{FieldResult, ScenarioError, ScenarioErrors};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Told(());
 
-/// The mistakes found so far.
+/// Collects the mistakes found while a file is read.
 #[derive(Debug, Default)]
 pub(crate) struct Faults {
     found: Vec<ScenarioError>,
@@ -35,7 +35,8 @@ impl Faults {
         told
     }
 
-    /// Converts a [`FieldResult`], and adds its mistake if there is one.
+    /// Records the mistake of a [`FieldResult`], if it has one, and returns the value or the proof that it was
+    /// reported.
     pub(crate) fn take<T>(&mut self, read: FieldResult<T>) -> Result<T, Told> {
         read.map_err(|error| self.add(error))
     }
@@ -59,7 +60,7 @@ impl Faults {
         wrong.map_or(Ok(all), Err)
     }
 
-    /// Returns whether the maximum is reached, so that long lists need not be read to the end.
+    /// Whether the maximum number of mistakes is reached, so that long lists need not be read to the end.
     pub(crate) fn is_full(&self) -> bool {
         self.found.len() >= Self::MAX
     }

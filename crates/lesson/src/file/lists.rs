@@ -5,8 +5,10 @@ use super::faults::{Faults, Told};
 use super::reader::{Table, Value};
 use partitura_engine::setup::{GroupSetup, Limits, Scope, Setting, Setup, find_named};
 
-/// Adds the topics or groups of the file to `setup`, and returns their settings, as `payments/acks`. `settings` are the
-/// fields of `[settings]`. If they do not name the first topic or group, the first table does.
+/// Adds the file's `[[topic]]` or `[[group]]` tables to `setup`, and returns their settings with qualified names such
+/// as `payments/acks`.
+///
+/// `settings` are the fields of `[settings]`. If they do not name the first topic or group, the first table names it.
 pub(crate) fn read<'a>(
     root: &Table<'a>,
     scope: Scope,
@@ -53,7 +55,7 @@ pub(crate) fn read<'a>(
             continue;
         };
         for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
-            // Kafka has this name for both kinds of client.
+            // Producers and consumers both have a `client.id`. In a group's table it is the consumer's.
             let is_of_consumer = scope == Scope::Group && value.name() == Setting::CLIENT_ID.name;
             let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
@@ -66,7 +68,7 @@ pub(crate) fn read<'a>(
     own
 }
 
-/// Says where a setting belongs, if not in a table of that kind.
+/// Returns a message that says where `setting` belongs, or `None` if it is allowed in a table of this scope.
 fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
     let cure = match setting.scope() {
         Scope::Topic if setting.is_name() && table == Scope::Group => "write group.topics",

@@ -157,13 +157,13 @@ fn read_remember(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Resu
     faults.each(&sentences, |sentence, faults| glossary.paragraph(sentence, faults))
 }
 
-/// Data that is needed to read steps and variants.
+/// The parts of a scenario that are needed to read its steps and variants.
 pub(crate) struct Context<'a> {
     pub(crate) known: Known<'a>,
     pub(crate) glossary: &'a Glossary,
     /// The view of the lesson.
     pub(crate) view: Option<&'static str>,
-    /// What the whole lesson intends.
+    /// The symptoms that the whole lesson shows on purpose.
     pub(crate) intended: IntendedSymptoms,
     /// End of the run.
     pub(crate) until_us: Micros,

@@ -21,7 +21,7 @@ pub(crate) struct Table<'a> {
     /// Description for messages, such as `a step`.
     what: &'static str,
     fields: &'a DeTable<'a>,
-    /// Missing fields that the file has in another place or under another name, which was already reported.
+    /// Missing fields that were already reported as misplaced or misspelled.
     misnamed: Vec<(&'static str, Told)>,
 }
 
@@ -85,8 +85,8 @@ fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) ->
     told
 }
 
-/// In TOML, `a = 1` and `a.b = 2` cannot both exist. Says what to write if the line at this byte has one of two such
-/// settings.
+/// Returns a hint to quote the key, if the line at `byte` has a setting that clashes with another: in TOML, `a = 1` and
+/// `a.b = 2` cannot both exist.
 fn hint_to_quote(source: &str, byte: usize) -> Option<String> {
     fn key(line: &str) -> &str {
         line.split('=').next().unwrap_or_default().trim()
@@ -107,7 +107,7 @@ impl<'a> Table<'a> {
         FilePosition::from_byte(self.source, self.span.start)
     }
 
-    /// Reports all fields with other names than the known ones.
+    /// Reports every field whose name is not in `known`.
     pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut Faults) {
         let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
         let unknown: Vec<Value> = unknown.take(Faults::MAX + 1).collect();
@@ -124,12 +124,12 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Notes that a missing field is in another place of the file, which was already reported.
+    /// Records that the field `name` was already reported as misplaced, so that it is not also reported as missing.
     pub(crate) fn is_elsewhere(&mut self, name: &'static str, told: Told) {
         self.misnamed.push((name, told));
     }
 
-    /// Returns `Some` if a missing field has another name or place in the file, which was already reported.
+    /// Returns `Some` if the missing field `name` was already reported as misplaced or misspelled.
     pub(crate) fn misnamed(&self, name: &str) -> Option<Told> {
         let mut misnamed = self.misnamed.iter();
         misnamed.find(|(meant, _)| *meant == name).map(|(_, told)| *told)
@@ -187,7 +187,7 @@ impl<'a> Table<'a> {
 
     /// All fields in the order of the file, so that mistakes are found in that order.
     pub(crate) fn fields(&self) -> Vec<Value<'a>> {
-        /// Only machines write more fields than this. Those are read in another order.
+        /// The largest number of fields that are sorted. Only generated files have more, and theirs stay unsorted.
         const SORTED: usize = 1_000;
         let mut fields: Vec<Value> = self.in_any_order().collect();
         if fields.len() <= SORTED {
@@ -232,13 +232,13 @@ impl<'a> Value<'a> {
         &self.name
     }
 
-    /// Returns this value as a setting of the topic or group with that name.
+    /// Qualifies the field's name with the topic or group `name`, as in `payments/acks`.
     pub(crate) fn of(mut self, name: &str) -> Self {
         self.name = format!("{name}/{}", self.name);
         self
     }
 
-    /// The value with a prefix in its name: `group.client.id`.
+    /// Prepends a dotted prefix to the field's name, as in `group.client.id`.
     pub(crate) fn below(mut self, prefix: &str) -> Self {
         self.name = format!("{prefix}.{}", self.name);
         self
@@ -287,7 +287,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Returns the value as a text of one line that is not empty.
+    /// Returns the value as a trimmed string. Fails if it is not a string, is empty or has several lines.
     pub(crate) fn line(&self) -> FieldResult<&'a str> {
         let text = self.text()?.trim();
         if text.is_empty() {
@@ -299,7 +299,7 @@ impl<'a> Value<'a> {
         Ok(text)
     }
 
-    /// Returns a number, a switch or a quoted text as a string.
+    /// Returns a number, boolean or string value as a string.
     pub(crate) fn scalar(&self) -> FieldResult<String> {
         match self.value {
             DeValue::String(text) => Ok(text.to_string()),
@@ -315,7 +315,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// Returns the value as a whole number.
+    /// Returns the value as an integer. Fails if it has another type or is outside `range`.
     pub(crate) fn integer(&self, range: RangeInclusive<u64>) -> FieldResult<u64> {
         // TOML's integers end below 2⁶³, so other programs write a larger one in quotes.
         let is_large = |text: &str| text.parse::<u64>().is_ok_and(|n| i64::try_from(n).is_err());
@@ -333,7 +333,7 @@ impl<'a> Value<'a> {
         })
     }
 
-    /// Returns the value as a number of seconds.
+    /// Reads a number of seconds, at most one day, and returns it in microseconds.
     pub(crate) fn seconds(&self) -> FieldResult<Micros> {
         /// Maximum of one day, so that sums of times cannot overflow.
         const MAX: Micros = 86_400_000_000;

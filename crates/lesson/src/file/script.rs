@@ -135,7 +135,7 @@ fn read_key(key: &Value) -> FieldResult<String> {
     Ok(text.to_owned())
 }
 
-/// Reads ms since 1970. Kafka's producer refuses a negative number (`ProducerRecord`).
+/// Reads a record timestamp in milliseconds since 1970. Kafka's producer rejects a negative one (`ProducerRecord`).
 fn read_timestamp(value: &Value) -> FieldResult<i64> {
     value.integer(0..=i64::MAX.cast_unsigned()).map(u64::cast_signed)
 }

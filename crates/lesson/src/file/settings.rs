@@ -46,8 +46,8 @@ pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
     ScopedSetting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
 }
 
-/// Removes fields below `[settings]` that belong elsewhere, with one mistake for each place where they belong. In TOML
-/// a field belongs to the table above it, even after an empty line.
+/// Removes the fields under `[settings]` that belong elsewhere, and reports one mistake for each section where they
+/// belong. In TOML a field belongs to the table above it, even after an empty line.
 pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Vec<(&'static str, Told)> {
     let mut misplaced: Vec<(&'static str, Told)> = Vec::new();
     for (home, fields) in [
@@ -101,8 +101,9 @@ fn keys_of(setting: &Setting, value: &Value) -> FieldResult<String> {
     Ok(lines)
 }
 
-/// Reports settings that contradict each other, unless one of them is in doubt. The first setting of a problem is most
-/// likely wrong, so it is added to `doubts`. `place` turns a problem into a mistake with a position.
+/// Reports settings that contradict each other, unless one of them is already in `doubts`. The first setting of a
+/// problem is most likely the wrong one, so it is added to `doubts`. `place` turns a problem into an error with a
+/// location in the file.
 pub(crate) fn tell_problems(
     setup: &Setup,
     doubts: &mut Doubts,
@@ -117,7 +118,8 @@ pub(crate) fn tell_problems(
     }
 }
 
-/// Puts a problem of the whole setup at the first of its settings that the file contains.
+/// Turns a problem of the whole setup into an error, located at the first of the problem's settings that the file
+/// contains.
 pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
     let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
@@ -141,7 +143,7 @@ pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProbl
     }
 }
 
-/// The name of a setting without that of its topic or group.
+/// Strips the topic or group from a setting's name: `payments/acks` gives `acks`.
 fn bare(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }

@@ -141,7 +141,7 @@ fn read_step(
         why: why.transpose()?.unwrap_or_default(),
         say: say.transpose()?,
         speed: speed?,
-        // Older files name the moment on which the picture rests. The clip ends there.
+        // Older files have `rest`, the time at which the picture freezes. The clip ends there.
         run_us: rest_us?.map(|rest_us| rest_us - clip.start).or(run_us?),
         skips: skips?.unwrap_or_default(),
         fast: fast?.unwrap_or_default(),
@@ -168,7 +168,7 @@ fn read_highlight(
 
 /// Reads `"broker 3"`, or `{ target = "record match-7:1", label = "the goal", from = 8.5, until = 9 }`.
 fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut Faults) -> Result<Pointer, Told> {
-    /// Time range of a pointer without `from` and `until`.
+    /// The time range of a highlight without `from` and `until`.
     const ALWAYS: Range<Micros> = 0..Micros::MAX;
     let read = |item: &Value| -> FieldResult<Target> {
         Target::read(item.line()?, known).map_err(|message| item.error(message))

@@ -42,7 +42,8 @@ fn settings(setup: &Setup) -> Table {
     for setting in Setting::all().filter(|setting| !setting.name.starts_with("more.")) {
         let text = setting.read(setup);
         let is_preset = written.iter().any(|(other, value)| other.also_sets(value, setting));
-        // Without its name here, the first table would be that of the first topic or group.
+        // Always write the name of the first topic and group. Otherwise the first `[[topic]]` or `[[group]]` table
+        // would be read as theirs.
         if text != setting.default() || is_preset || setting.is_name() {
             insert(&mut table, setting, &text);
             written.push((setting, text));
@@ -51,7 +52,8 @@ fn settings(setup: &Setup) -> Table {
     table
 }
 
-/// A table for each topic or group that needs one.
+/// Returns a `[[topic]]` or `[[group]]` table for each topic or group. The first gets one only if it has settings of
+/// its own.
 fn own_settings(setup: &Setup, scope: Scope) -> ArrayOfTables {
     let mut tables = ArrayOfTables::new();
     for (index, name) in setup.names(scope).into_iter().enumerate() {
@@ -134,7 +136,8 @@ fn script(setup: &Setup) -> Table {
     table
 }
 
-/// Returns `None` for a record sent by hand: files have no action for it, but list the record as an event.
+/// Converts a command to an entry of `actions`. Returns `None` for a record sent by hand, which a file lists as an
+/// event instead.
 fn action(at: Micros, command: &Command, ids: &BrokerIds) -> Option<InlineTable> {
     let (name, action) = match Setting::of_command(command) {
         Some((setting, text)) => {
@@ -154,7 +157,8 @@ pub(crate) fn one_per_line(mut list: Array) -> Array {
     list
 }
 
-/// A number or a switch with exactly these digits, which no float rounds. Any other text becomes a string.
+/// Parses `text` as an unquoted TOML value, such as a number or a boolean, keeping its exact digits. Any other text
+/// becomes a string.
 pub(crate) fn bare(text: &str) -> Value {
     text.parse().unwrap_or_else(|_| text.into())
 }
@@ -163,7 +167,7 @@ fn seconds(micros: Micros) -> Value {
     bare(&format_seconds(micros))
 }
 
-/// Writes a text with its formatting marks.
+/// Returns `text` in the markup of lesson files.
 fn marked(text: &Text) -> String {
     let mut marked = String::new();
     for span in &text.0 {
@@ -177,7 +181,7 @@ fn marked(text: &Text) -> String {
     marked
 }
 
-/// Writes plain words as a text of a lesson, in which some characters are marks.
+/// Escapes the characters that are markup in a lesson's text.
 pub(crate) fn escape_marks(words: &str) -> String {
     let mut escaped = String::new();
     for letter in words.chars() {

@@ -14,25 +14,26 @@ pub enum PracticeSection {
     CheatSheet,
 }
 
-/// A page of the practice or the cheat sheet. It is displayed as its fragment, with the `#`.
+/// A page of the interview practice or the cheat sheet. Displays as its URL fragment, with the `#`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PracticePage {
-    /// The choices for a round, and all questions.
+    /// The start page, with the options for a round and the list of all questions.
     Home,
     /// The current question of the round, or its result.
     Round,
-    /// Starts a round on the lessons of the path before an interview, and leads to [`PracticePage::Round`].
+    /// Starts a round of questions on the lessons of the interview preparation path, then goes to
+    /// [`PracticePage::Round`].
     PathRound,
-    /// The mock interview of this browser, or the report in this packed text.
+    /// The mock interview stored in this browser, or, with `Some`, a report that is packed into the link.
     Mock(Option<String>),
     /// The question with that id.
     Question(String),
-    /// The cheat sheet, at the line of the question with that id.
+    /// The cheat sheet, optionally at the line of the question with this id.
     CheatSheet(Option<String>),
 }
 
 impl PracticePage {
-    /// The part of the site that it belongs to.
+    /// Returns the section of the site that the page belongs to.
     #[must_use]
     pub fn section(&self) -> PracticeSection {
         match self {
@@ -57,12 +58,13 @@ impl fmt::Display for PracticePage {
     }
 }
 
-/// What an address of the practice or the cheat sheet asks for. It is displayed as its fragment, with the `#`.
+/// The target of a URL of the interview practice or the cheat sheet: a page or a simulation run. Displays as its URL
+/// fragment, with the `#`.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum PracticeAddress {
-    /// A page.
     Page(PracticePage),
-    /// *Show me*: the run of a question.
+    /// The *Show me* link, which opens the run that proves a question's answer.
     Show(Proof),
 }
 
@@ -98,7 +100,7 @@ impl PracticeAddress {
         }))
     }
 
-    /// The id of the question that it names. There may be no such question.
+    /// Returns the question id in the address, if it has one. The id is not checked against the existing questions.
     #[must_use]
     pub fn question_id(&self) -> Option<&str> {
         match self {
@@ -108,7 +110,8 @@ impl PracticeAddress {
         }
     }
 
-    /// The page that it names. For a run, that is the page which stands in if the question does not exist.
+    /// Returns the page of this address. For a *Show me* address, returns the fallback page to show if the question
+    /// does not exist.
     #[must_use]
     pub fn page(&self) -> PracticePage {
         match self {

@@ -4,7 +4,7 @@ use super::InterviewQuestion;
 use crate::SUBJECTS;
 use serde::Deserialize;
 
-/// The file with the statements that are true or false. They are about all subjects, and have a round of their own.
+/// The name of the file with the true-or-false statements. They cover all subjects, and have a round of their own.
 const STATEMENTS: &str = "true-or-false";
 
 #[derive(Deserialize)]
@@ -13,22 +13,23 @@ struct QuestionFile {
     questions: Vec<InterviewQuestion>,
 }
 
-/// The questions of one of the [`SUBJECTS`], or the statements.
+/// The interview questions on one of the [`SUBJECTS`], or the true-or-false statements.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuestionSubject {
-    /// The subject's name in stored choices.
+    /// The subject's id, as stored in a person's options.
     pub id: String,
     /// The subject's heading.
     pub title: String,
-    /// In the order of the list and of the cheat sheet.
+    /// The subject's questions, in the order in which the question list and the cheat sheet show them.
     pub questions: Vec<InterviewQuestion>,
 }
 
 impl QuestionSubject {
-    /// Reads the file with that name, without `.json`, as a part of the subject that lists it.
+    /// Parses the text of one question file, as a part of the subject that lists it. `name` is the file name without
+    /// `.json`.
     ///
     /// # Errors
-    /// The first mistake, with the file's path, line and column.
+    /// Returns the first mistake, with the file's path, line and column. Also fails if no subject lists the file.
     pub fn parse(name: &str, file: &str) -> Result<Self, String> {
         let read = serde_json::from_str(file).map_err(|error| format!("{} is damaged: {error}.", path(name)));
         let QuestionFile { questions } = read?;
@@ -41,7 +42,7 @@ impl QuestionSubject {
         Ok(Self { id, title, questions })
     }
 
-    /// Whether its questions are statements that are true or false.
+    /// Whether the subject consists of true-or-false statements.
     #[must_use]
     pub fn is_true_or_false(&self) -> bool {
         self.questions.iter().any(|question| question.is_true.is_some())
@@ -60,10 +61,10 @@ impl QuestionSubject {
     }
 }
 
-/// All questions.
+/// All interview questions, grouped by subject.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuestionBank {
-    /// In the order of the index.
+    /// The subjects, in the order of the lesson index.
     pub subjects: Vec<QuestionSubject>,
 }
 
@@ -73,10 +74,10 @@ impl QuestionBank {
         file_names().map(path)
     }
 
-    /// Reads the texts of those files, in the order of [`QuestionBank::paths`].
+    /// Parses the texts of the question files, given in the order of [`QuestionBank::paths`].
     ///
     /// # Errors
-    /// The first mistake, with the file's path, line and column.
+    /// Returns the first mistake, with the file's path, line and column.
     pub fn parse(files: &[String]) -> Result<Self, String> {
         let mut subjects: Vec<QuestionSubject> = Vec::new();
         for (name, file) in file_names().zip(files) {

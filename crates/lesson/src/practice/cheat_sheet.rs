@@ -1,11 +1,11 @@
-//! What the cheat sheet has: one line for each question, by subject.
+//! The contents of the cheat sheet: one line for each question, by subject.
 
 use super::{PracticeAddress, PracticeSection, Proof, QuestionBank, QuestionSubject};
 
 /// The part of the cheat sheet that is shown and printed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct CheatSheet {
-    /// The id of its only subject. `None` means all subjects.
+    /// The id of the only subject to show. `None` means all subjects.
     pub subject: Option<String>,
 }
 
@@ -15,14 +15,14 @@ impl CheatSheet {
         bank.chosen_subjects(self.subject.as_deref())
     }
 
-    /// Shows all subjects, unless the chosen one has the line of the question with that id.
+    /// Clears the subject filter if it hides the question `id`.
     pub fn include_line(&mut self, bank: &QuestionBank, id: &str) {
         if !self.subjects(bank).any(|subject| subject.position(id).is_some()) {
             self.subject = None;
         }
     }
 
-    /// The address that the line of the question with that id leads to.
+    /// Returns the link on the cheat sheet's line for the question `id`, which opens the run that proves the answer.
     #[must_use]
     pub fn link(id: &str) -> PracticeAddress {
         PracticeAddress::Show(Proof {

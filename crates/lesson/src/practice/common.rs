@@ -1,7 +1,7 @@
 //! The questions that a candidate is most likely to hear.
 
-/// The common questions' ids, in the order in which to learn them: those that open an interview come first. Each level
-/// has eight or more. The choice is ours, and no survey.
+/// The ids of the most common interview questions, in the order in which to learn them: opening questions come first.
+/// Each level has eight or more. The selection is our own, not the result of a survey.
 #[rustfmt::skip]
 pub const COMMON: [&str; 37] = [
     "what-is-kafka", "why-fast", "exactly-once-in-kafka", "growing-lag", "scale-kafka", "tune-throughput",
@@ -12,7 +12,7 @@ pub const COMMON: [&str; 37] = [
     "split-brain", "grow-safely", "long-outage",
 ];
 
-/// Sorts the common questions first.
+/// Returns a sort key that puts the common questions first.
 pub(super) fn rank(id: &str) -> usize {
     COMMON.iter().position(|common| *common == id).unwrap_or(COMMON.len())
 }

@@ -2,25 +2,25 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A guess with its answer, in the words of the lesson.
+/// A person's guess at the question of a lesson step, with the right answer, both worded as in the lesson.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct JudgedGuess {
     /// The id of the lesson.
     pub lesson: String,
-    /// From 1.
+    /// The number of the step, counted from 1.
     pub step: usize,
-    /// What the step has asked.
+    /// The question that the step asked.
     pub question: String,
-    /// What the person has said.
+    /// The answer that the person gave.
     pub given: String,
-    /// What the run has shown.
+    /// The right answer, as the run showed it.
     pub answer: String,
-    /// The explanation of that answer.
+    /// The explanation of the right answer.
     pub why: String,
-    /// A number can be right without being the answer.
+    /// Whether the guess counts as right. A numeric guess can be right without matching the answer exactly.
     pub is_right: bool,
-    /// The day on which this question was last missed, until it was known on a later one.
+    /// The day of the last wrong guess, in days since 1970. A right guess on a later day resets it to `None`.
     pub missed_on: Option<u32>,
 }
 
@@ -29,7 +29,8 @@ pub struct JudgedGuess {
 pub struct JudgedGuesses(Vec<JudgedGuess>);
 
 impl JudgedGuesses {
-    /// Replaces the earlier guess at that step. A right one on the day of a miss proves nothing, so the miss stays.
+    /// Records a guess, replacing any earlier one for the same step. A right guess on the day of a wrong one proves
+    /// nothing, so the question stays missed. `today` is in days since 1970.
     pub fn note(&mut self, mut guess: JudgedGuess, today: u32) {
         let earlier = self
             .0
@@ -48,7 +49,7 @@ impl JudgedGuesses {
         self.0.iter().filter(move |guess| guess.lesson == lesson)
     }
 
-    /// The guesses that were missed before today.
+    /// Returns the guesses to ask again: those missed before `today`, which is in days since 1970.
     pub fn due(&self, today: u32) -> impl Iterator<Item = &JudgedGuess> {
         self.0
             .iter()

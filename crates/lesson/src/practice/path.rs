@@ -1,18 +1,18 @@
-//! The pages that lead through runs, such as the path before an interview.
+//! Guided paths through lessons and challenges, such as the interview preparation path.
 
-/// A page of the path before an interview.
+/// A page of the interview preparation path, a guided sequence of lessons.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PathPage {
-    /// The path's lessons, with their minutes.
+    /// The list of the path's lessons, with the minutes that each takes.
     Plan,
-    /// The wrong guesses.
+    /// The list of the person's wrong guesses.
     Result,
-    /// The sentences of all its lessons, to say aloud, and the way to a challenge.
+    /// The key sentences of all the path's lessons, to say aloud, and a link to a challenge.
     Say,
 }
 
 impl PathPage {
-    /// The path's fragment, with the `#`.
+    /// Returns the page's URL fragment, with the `#`.
     #[must_use]
     pub fn address(self) -> &'static str {
         match self {
@@ -22,7 +22,7 @@ impl PathPage {
         }
     }
 
-    /// `None` for any other address.
+    /// Parses a URL fragment, with its `#`. Returns `None` if it is not a page of the path.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
         [Self::Plan, Self::Result, Self::Say]
@@ -32,19 +32,20 @@ impl PathPage {
 }
 
 partitura_format::table! {
-    /// The page that has led to a run: its name after `path=` in a link, its address, and the link back to it.
+    /// The page from which a run was opened. Each row has the value of `path=` in a link, the page's address, and the
+    /// label of the link back to it.
     pub enum PathId: [&'static str; 3] {
-        /// The lessons before an interview, which follow each other.
+        /// The interview preparation path, whose lessons follow each other.
         Interview = ["interview", PathPage::Result.address(), "Your guesses"],
-        /// A guess that was missed on an earlier day.
+        /// The practice page, which repeats a guess that was wrong on an earlier day.
         Practice = ["practice", "#practice", "Back to the flashcards"],
         /// A mock interview.
         Mock = ["mock", "#practice;mock", "Back to the interview"],
         /// A student's assignment.
         Assignment = ["assignment", "#assignment", "Your assignment"],
-        /// The ready class, while its teacher presents it.
+        /// The ready-made class, while a teacher presents it.
         Class = ["class", "#class", "Back to the class"],
-        /// The marks of a class.
+        /// The page with the grades of a class.
         Marks = ["marks", "#class;mark", "Back to the marks"],
     }
 }

@@ -1,9 +1,9 @@
-//! *Show me*: the run that proves an answer, and the way back from it.
+//! The *Show me* link: opens the run that proves an answer, and remembers the page to return to.
 
 use super::{PracticePage, PracticeSection, QuestionBank};
 use serde::{Deserialize, Serialize};
 
-/// The question whose run is asked for, and where the person came from.
+/// A *Show me* request: the question whose answer a run should prove, and the page that the person came from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Proof {
@@ -17,7 +17,7 @@ pub struct Proof {
 }
 
 impl Proof {
-    /// The page that has opened the run.
+    /// Returns the page from which the run was opened.
     #[must_use]
     pub fn way_back(&self) -> PracticePage {
         match self.section {
@@ -28,32 +28,32 @@ impl Proof {
     }
 }
 
-/// A proof with the run that it has opened. A tab keeps it as JSON across a reload.
+/// A *Show me* request with the link of the run that it opened. A browser tab keeps it as JSON across a reload.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenedProof {
-    /// The question, and the way back.
+    /// The question, and the page to return to.
     #[serde(flatten)]
     pub proof: Proof,
-    /// The question's link. With it, a reloaded page knows the run before the questions have arrived.
+    /// The link to the question's run. It lets a reloaded page recognise the run before the questions are loaded.
     pub link: String,
 }
 
 impl OpenedProof {
-    /// `None` if there is no such question.
+    /// Looks up the link of the proof's question. Returns `None` if there is no such question.
     #[must_use]
     pub fn new(proof: Proof, bank: &QuestionBank) -> Option<Self> {
         let link = bank.find(&proof.id)?.link.clone();
         Some(Self { proof, link })
     }
 
-    /// Whether the link names a moment, and no step.
+    /// Whether the link points to a simulated time (`at=`) rather than to a lesson step.
     #[must_use]
     pub fn is_of_a_moment(&self) -> bool {
         self.link.contains(";at=")
     }
 
-    /// Whether the fragment opens the lesson of this run. The page writes into the address what the person does in a
-    /// run. So after a reload only the lesson is the same as in the question's link.
+    /// Whether the URL fragment opens the same lesson as the question's link. Only the lesson is compared, because the
+    /// page writes the person's actions into the URL.
     #[must_use]
     pub fn has_lesson_of(&self, fragment: &str) -> bool {
         fragment.split(';').nth(1) == self.link.split(';').nth(1)

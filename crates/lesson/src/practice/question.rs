@@ -5,21 +5,21 @@ use serde::{Deserialize, Serialize};
 
 /// A question with its model answer, its line on the cheat sheet, and the run that proves both.
 ///
-/// In its texts, Kafka's names stand between backticks ([`prose`]).
+/// In its texts, Kafka's names are in backticks ([`prose`]).
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct InterviewQuestion {
-    /// The question's name in addresses, in stored progress and on paper.
+    /// The question's id in URLs, in stored progress and on printouts.
     pub id: String,
-    /// The level of the job that it is asked for.
+    /// The job level at which the question is asked.
     pub level: Level,
-    /// What the interviewer asks.
+    /// The text of the question, as the interviewer asks it.
     pub question: String,
     /// For *true or false?*: whether the statement in the question is true. `None` for an open question.
     pub is_true: Option<bool>,
     /// The paragraphs of the model answer.
     pub answer: Vec<String>,
-    /// A comparison that is shown below the answer: its rows, the first of which has the headings.
+    /// The rows of a comparison table shown below the answer. The first row has the headings.
     #[serde(default)]
     pub table: Vec<Vec<String>>,
     /// The terms that an interviewer listens for. The answer has each of them, and each common question lists some.
@@ -27,11 +27,11 @@ pub struct InterviewQuestion {
     pub terms: Vec<String>,
     /// The question's line on the cheat sheet.
     pub line: String,
-    /// The fragment of the run that proves the answer, with its `#`.
+    /// The URL fragment of the run that proves the answer, with its `#`.
     pub link: String,
-    /// What to look for in that run.
+    /// A hint on what to look for in the linked run.
     pub see: String,
-    /// What holds in that run, at the end of the step's clip or at the link's moment.
+    /// The assertions that must hold in the linked run, at the end of the step's clip or at the link's time.
     pub expect: Vec<ProofCheckpoint>,
 }
 
@@ -40,13 +40,13 @@ pub struct InterviewQuestion {
 pub struct MadePoints(pub [bool; 3]);
 
 impl MadePoints {
-    /// How many they are.
+    /// Returns the number of points made.
     #[must_use]
     pub fn count(self) -> usize {
         self.0.into_iter().filter(|is_made| *is_made).count()
     }
 
-    /// Two of the three are enough.
+    /// Whether the question counts as known, which takes two of the three points.
     #[must_use]
     pub fn is_known(self) -> bool {
         self.count() >= 2
@@ -54,8 +54,8 @@ impl MadePoints {
 }
 
 impl InterviewQuestion {
-    /// The two paragraphs of the model answer as three points. One is cut between two sentences, so that the shorter
-    /// part is as long as can be.
+    /// Splits the two paragraphs of the model answer into three points. One paragraph is split at the sentence boundary
+    /// that makes the shorter part as long as possible.
     #[must_use]
     pub fn points(&self) -> Vec<&str> {
         let mut points: Vec<&str> = self.answer.iter().map(String::as_str).collect();
@@ -70,14 +70,15 @@ impl InterviewQuestion {
         points
     }
 
-    /// The measures that show the answer, if two runs are compared. Their table shows only these at first.
+    /// Returns the measures that the comparison table shows at first, because they prove the answer. `None` if the
+    /// question does not compare two runs.
     #[must_use]
     pub fn compared_measures(&self) -> Option<Vec<String>> {
         let compares = self.expect.iter().any(|checkpoint| checkpoint.right);
         compares.then(|| self.expect.iter().map(|one| one.observe.clone()).collect())
     }
 
-    /// The id of the lesson whose run proves it.
+    /// Returns the id of the lesson whose run proves the answer, or `None` if the link names no lesson.
     #[must_use]
     pub fn lesson(&self) -> Option<&str> {
         self.link.split(';').find_map(|part| part.strip_prefix("scenario="))
@@ -94,11 +95,11 @@ impl InterviewQuestion {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Level {
-    /// Uses Kafka.
+    /// An engineer who uses Kafka.
     Junior,
-    /// Knows what fails, and why.
+    /// An engineer who knows what fails, and why.
     Senior,
-    /// Designs and runs systems on it.
+    /// An engineer who designs and runs systems on Kafka.
     Staff,
 }
 
@@ -106,7 +107,7 @@ impl Level {
     /// All levels, the lowest first.
     pub const ALL: [Self; 3] = [Self::Junior, Self::Senior, Self::Staff];
 
-    /// The level's name in files and within a line.
+    /// Returns the level's name in lower case, for files and running text.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -116,7 +117,7 @@ impl Level {
         }
     }
 
-    /// The level's name in a list of choices.
+    /// Returns the level's capitalised name, for a list of options.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -127,7 +128,7 @@ impl Level {
     }
 }
 
-/// A metric that the run of a question must show.
+/// An assertion on a metric, which must hold in the run that proves a question's answer.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProofCheckpoint {
@@ -141,22 +142,22 @@ pub struct ProofCheckpoint {
     pub partition: Option<u16>,
     /// The key, for a measure of one key.
     pub key: Option<String>,
-    /// Whether it is about the right one of two runs.
+    /// Whether the assertion applies to the right-hand run of two compared runs.
     #[serde(default)]
     pub right: bool,
-    /// Whether it counts only what the clip of the step adds.
+    /// Whether only the increase during the step's clip is counted.
     #[serde(default)]
     pub in_clip: bool,
     /// The exact value.
     pub equals: Option<u64>,
-    /// The smallest value that holds.
+    /// The inclusive lower bound.
     pub at_least: Option<u64>,
-    /// The largest value that holds.
+    /// The inclusive upper bound.
     pub at_most: Option<u64>,
 }
 
 impl ProofCheckpoint {
-    /// Whether the measure may have this value. A checkpoint without a bound never holds.
+    /// Whether `value` is within the checkpoint's bounds. A checkpoint without a bound never holds.
     #[must_use]
     pub fn holds(&self, value: u64) -> bool {
         match (self.equals.or(self.at_least), self.equals.or(self.at_most)) {
@@ -166,7 +167,8 @@ impl ProofCheckpoint {
     }
 }
 
-/// Reads a text of a question. Only backticks are marks: unlike in a lesson, `[` and `*` are ordinary characters.
+/// Parses the markup in a question's text. Only backticks are markup: unlike in a lesson, `[` and `*` are ordinary
+/// characters.
 #[must_use]
 pub fn prose(text: &str) -> Text {
     let parts = text.split('`').enumerate().filter(|(_, part)| !part.is_empty());

@@ -1,17 +1,17 @@
-//! A round of questions, the choices for it, and when a missed question comes back in it.
+//! A round of practice questions, its options, and when a missed question is repeated in it.
 
 use super::{InterviewQuestion, Level, QuestionBank};
 use serde::Serialize;
 
-/// A missed question comes back once in its own round, after this many others.
+/// The number of other questions after which a missed question is repeated, once, in the same round.
 const OTHERS_BETWEEN: usize = 3;
 
-/// The choices for a round.
+/// The options for a round of practice questions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RoundOptions {
-    /// `None` means all levels.
+    /// The job level of the questions. `None` means all levels.
     pub level: Option<Level>,
-    /// The id of a subject. `None` means all subjects with open questions.
+    /// The id of a subject. `None` means all subjects except the true-or-false statements.
     pub subject: Option<String>,
     /// The largest number of questions. 0 means all.
     pub size: usize,
@@ -39,7 +39,7 @@ impl RoundOptions {
         questions.filter(|question| self.level.is_none_or(|level| question.level == level))
     }
 
-    /// The number of questions that a round with these choices has.
+    /// Returns the number of questions in a round with these options.
     #[must_use]
     pub fn round_size(&self, bank: &QuestionBank) -> usize {
         let matching = self.matching(bank).count();
@@ -51,7 +51,7 @@ impl RoundOptions {
     }
 }
 
-/// The ids of the questions of a round.
+/// The progress of a round of practice questions, as lists of question ids.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Round {
     /// The questions that are still to be asked, the next one first.
@@ -69,7 +69,8 @@ impl Round {
         self.waiting.first().map(String::as_str)
     }
 
-    /// The number of the current question, from 1; `None` at its second try.
+    /// Returns the number of the current question, from 1. `None` if it is being repeated after a miss, or if the round
+    /// is over.
     #[must_use]
     pub fn current_number(&self) -> Option<usize> {
         let is_first_try = !self.missed.contains(self.waiting.first()?);
@@ -83,7 +84,7 @@ impl Round {
         unasked.count() + self.known.len() + self.missed.len()
     }
 
-    /// Answers the current question, and returns its id.
+    /// Records the answer to the current question, and returns its id. `None` if the round is over.
     pub(super) fn answer(&mut self, is_known: bool) -> Option<String> {
         let id = (!self.waiting.is_empty()).then(|| self.waiting.remove(0))?;
         if self.missed.contains(&id) {

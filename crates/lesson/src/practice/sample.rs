@@ -3,7 +3,8 @@
 use super::{Level, QuestionBank, QuestionSubject};
 use serde_json::json;
 
-/// The subjects `a` and `b`, with the questions `a1` to `a6` and `b1` to `b6`. The levels take turns, junior first.
+/// Returns a bank with the subjects `a` and `b`, and the questions `a1` to `a6` and `b1` to `b6`. The levels alternate,
+/// junior first.
 pub(super) fn bank() -> QuestionBank {
     let subject = |id: &str| {
         let questions = (1..=6).zip(Level::ALL.iter().cycle()).map(|(number, level)| {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// A place in the handbook. It is displayed as its fragment: `#handbook;chapter=failures;heading=a-clean-stop`.
+/// A location in the handbook. Displays as its URL fragment: `#handbook;chapter=failures;heading=a-clean-stop`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct HandbookAddress {
     /// The id of a chapter, which may not exist. Empty for the contents.
@@ -12,7 +12,7 @@ pub struct HandbookAddress {
 }
 
 impl HandbookAddress {
-    /// The address of that heading.
+    /// Creates the address of a heading in a chapter.
     #[must_use]
     pub fn new(chapter: &str, heading: &str) -> Self {
         Self {

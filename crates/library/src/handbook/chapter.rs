@@ -7,27 +7,27 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 /// The file with the list of chapters, without `.md`.
 const CONTENTS: &str = "README";
 
-/// A chapter, or the contents.
+/// A chapter of the handbook, or its table of contents.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Chapter {
-    /// The name of its file, without `.md`. Empty for the contents.
+    /// The chapter's file name without `.md`. Empty for the table of contents.
     pub id: String,
-    /// Never empty. The first one has the title of the chapter.
+    /// The chapter's sections, at least one. The first has the title of the chapter.
     pub sections: Vec<Section>,
-    /// The addresses that it links to in the page, in their order.
+    /// The addresses within the app that the chapter links to, in order of appearance.
     pub links: Vec<String>,
 }
 
 /// A heading with the text below it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Section {
-    /// The section's name in addresses, as GitHub makes it. Empty for the title of the chapter.
+    /// The section's URL anchor, generated as GitHub does. Empty for the title of the chapter.
     pub anchor: String,
-    /// From 1, which is the title of the chapter.
+    /// The heading level. Level 1 is the title of the chapter.
     pub level: usize,
     /// The heading as plain text.
     pub title: String,
-    /// What stands below the heading. HTML in the file is escaped, so this is safe to show.
+    /// The content below the heading, as HTML. Raw HTML in the Markdown is escaped, so this is safe to show.
     pub html: String,
     /// The content of the section as plain text, with a line for each paragraph, item or row.
     pub text: String,
@@ -41,8 +41,8 @@ impl Chapter {
         is_plain.then(|| format!("handbook/{}.md", if id.is_empty() { CONTENTS } else { id }))
     }
 
-    /// Reads the file of the chapter with that id. `None` if it does not begin with a title, because a host may answer
-    /// with a page of its own.
+    /// Parses the Markdown of the chapter `id`. Returns `None` if it does not begin with a title, because a web server
+    /// may have responded with a page of its own.
     #[must_use]
     pub fn parse(id: &str, markdown: &str) -> Option<Self> {
         let mut links = Vec::new();
@@ -61,7 +61,8 @@ impl Chapter {
         &self.sections[0].title
     }
 
-    /// The ids of the chapters that it links to. For the contents, these are all chapters in reading order.
+    /// Returns the ids of the chapters that this one links to. For the table of contents, these are all chapters in
+    /// reading order.
     #[must_use]
     pub fn linked_chapters(&self) -> Vec<String> {
         let addresses = self.links.iter().filter_map(|link| HandbookAddress::parse(link));
@@ -69,7 +70,7 @@ impl Chapter {
     }
 }
 
-/// `events` begin with a heading.
+/// Renders one section, and appends its links to `links`. Returns `None` unless `events` begin with a heading.
 fn section(chapter: &str, events: &[Event], links: &mut Vec<String>) -> Option<Section> {
     let Event::Start(Tag::Heading { level, .. }) = events.first()? else {
         return None;
@@ -80,7 +81,7 @@ fn section(chapter: &str, events: &[Event], links: &mut Vec<String>) -> Option<S
     let (level, title, body) = (*level as usize, plain_text(&events[..end]), &events[end + 1..]);
     let mut html = String::new();
     html::push_html(&mut html, for_the_page(chapter, body, links).into_iter());
-    // A wide table scrolls, also by keyboard. A screen reader would announce an empty head.
+    // Let a wide table scroll, also by keyboard. Replace empty header cells, which a screen reader would announce.
     let html = html.replace("<table>", r#"<div class="wide" tabindex="0"><table>"#);
     let html = html
         .replace("</table>", "</table></div>")

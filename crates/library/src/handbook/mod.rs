@@ -1,4 +1,5 @@
-//! The handbook in the page. Its only source is the Markdown in `docs/handbook`, which the site has as `handbook/`.
+//! The handbook as the app shows it. Its only source is the Markdown in `docs/handbook`, which the site serves as
+//! `handbook/`.
 
 mod address;
 mod chapter;

@@ -1,4 +1,4 @@
-//! The steps that show what the handbook says, from `docs/handbook/moments.toml`.
+//! The lesson steps that demonstrate sections of the handbook, read from `docs/handbook/moments.toml`.
 
 use partitura_lesson::MOVED;
 use toml::de::DeTable;
@@ -12,23 +12,23 @@ pub struct Moment {
     pub heading: String,
     /// The id of the lesson.
     pub lesson: String,
-    /// From 1.
+    /// The number of the step, counted from 1.
     pub step: usize,
 }
 
-/// All moments. None is listed twice below one heading.
+/// All lesson steps that are listed in the handbook. No step is listed twice below one heading.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Moments(pub Vec<Moment>);
 
 impl Moments {
-    /// The path of their file on the site.
+    /// The path on the site of the file that lists the steps.
     pub const PATH: &str = "handbook/moments.toml";
 
-    /// Reads lines such as `"failures#a-clean-stop" = ["three-ways:1"]`. The step of a merged lesson becomes the step
-    /// that took its place, as in a link.
+    /// Parses lines such as `"failures#a-clean-stop" = ["three-ways:1"]`. A step of a lesson that was merged into
+    /// another is mapped to its replacement, as in a link.
     ///
     /// # Errors
-    /// The first mistake, with the file's path.
+    /// Returns the first mistake, with the file's path.
     pub fn parse(file: &str) -> Result<Self, String> {
         let damaged = |problem: &str| format!("{} is damaged: {problem}.", Self::PATH);
         let table = DeTable::parse(file).map_err(|error| damaged(error.message()))?;

@@ -1,11 +1,12 @@
-//! What can be found: a lesson, a term of the glossary, a practice question, or a section of the handbook.
+//! The searchable documents: lessons, glossary terms, practice questions and handbook sections.
 
 use crate::handbook::{Chapter, HandbookAddress};
 use crate::lesson_address;
 use partitura_lesson::practice::{InterviewQuestion, PracticePage, QuestionBank, prose};
 use partitura_lesson::{Glossary, ListedLesson, MovedLesson, Scenario, Text};
 
-/// The texts that a page has to fetch. The list of lessons and the glossary are always searched.
+/// The searchable texts that the page has to fetch first. The list of lessons and the glossary are built in, and always
+/// searched.
 #[derive(Debug, Default)]
 pub struct SearchTexts {
     /// Built-in lessons, in any order.
@@ -16,12 +17,12 @@ pub struct SearchTexts {
     pub chapters: Vec<Chapter>,
 }
 
-/// What a result is.
+/// The kind of document that a search result refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HitKind {
     /// A built-in lesson.
     Lesson,
-    /// A term of the glossary. It leads to the step that shows it.
+    /// A term of the glossary. The result links to the lesson step that demonstrates it.
     Term,
     /// A practice question.
     Question,
@@ -30,10 +31,10 @@ pub enum HitKind {
 }
 
 impl HitKind {
-    /// In the order of the results.
+    /// All kinds, in the order in which their results are listed.
     pub const ALL: [Self; 4] = [Self::Lesson, Self::Term, Self::Question, Self::Section];
 
-    /// The heading of its results.
+    /// Returns the heading above the results of this kind.
     #[must_use]
     pub fn title(self) -> &'static str {
         match self {
@@ -44,7 +45,7 @@ impl HitKind {
         }
     }
 
-    /// The largest number of its results.
+    /// Returns the maximum number of results of this kind.
     pub(super) fn most_hits(self) -> usize {
         match self {
             Self::Lesson => 5,
@@ -58,13 +59,13 @@ pub(super) struct Document {
     pub(super) kind: HitKind,
     pub(super) address: String,
     pub(super) title: String,
-    /// Stands beside the title: a term, a level, or a chapter.
+    /// The text shown beside the title: a term, a level or a chapter.
     pub(super) note: String,
-    /// What it is called, with commas between.
+    /// The document's names, separated by commas.
     pub(super) names: String,
-    /// What else people call it, with commas between.
+    /// Other names that people may search for, separated by commas.
     pub(super) aliases: String,
-    /// All that it says, with a line for each paragraph.
+    /// The full text, with a line for each paragraph.
     pub(super) text: String,
 }
 

@@ -1,35 +1,36 @@
-//! Which documents have a word, and how much it says about each.
+//! The inverted index: the documents that contain each word, with a relevance score.
 
 use super::document::{Document, SearchTexts};
 use super::words::{name_key, stem, words};
 use std::collections::BTreeMap;
 
-// The points for a word, by its best place in a document.
+// The score of a word, by the highest-ranking field of the document that contains it.
 const IN_NAME: u32 = 80;
 const IN_ALIAS: u32 = 50;
 pub(super) const IN_TITLE: u32 = 40;
-/// A word that is often in the text comes near to this. It is added to the others.
+/// The score that a word approaches as it occurs more often in the body text. It is added to the score for a name,
+/// alias or title.
 const IN_TEXT: u32 = 30;
-// The further points if the query is a whole name, or a whole alias.
+// The bonus if the query equals a whole name or a whole alias.
 const IS_NAME: u32 = 200;
 const IS_ALIAS: u32 = 150;
 
-/// Points by the number of a document.
+/// Relevance scores by document index.
 pub(super) type Points = BTreeMap<usize, u32>;
 
-/// All that can be found.
+/// An inverted index of all searchable documents.
 #[derive(Default)]
 pub struct SearchIndex {
     pub(super) documents: Vec<Document>,
-    /// Each word of each document, with its stem.
+    /// Maps each word that occurs in a document to its stem.
     pub(super) stems: BTreeMap<String, String>,
     pub(super) by_stem: BTreeMap<String, Points>,
-    /// By [`name_key`].
+    /// The scores for matches of a whole name or alias, keyed by [`name_key`].
     pub(super) by_name: BTreeMap<String, Points>,
 }
 
 impl SearchIndex {
-    /// Reads all texts once.
+    /// Builds the index from `texts`.
     #[must_use]
     pub fn new(texts: &SearchTexts) -> Self {
         let mut index = Self::default();

@@ -1,5 +1,5 @@
-//! The search. A [`SearchIndex`] is made from the [`SearchTexts`] that have arrived, and answers each key that is
-//! typed.
+//! Full-text search. A [`SearchIndex`] is built from the [`SearchTexts`] loaded so far, and is queried on every
+//! keystroke.
 
 mod document;
 mod index;

@@ -7,32 +7,32 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use tiny_sort::stable::sort_by_key;
 
-/// Later words of a query are not read.
+/// The maximum number of words read from a query. Further words are ignored.
 const MAX_WORDS: usize = 12;
-/// A stem with this number of letters begins only words of its own family.
+/// The length from which a stem is used as a search prefix, because it then matches only related words.
 const LONG_STEM: usize = 7;
-/// Of an excerpt.
+/// The maximum length of an excerpt, in characters.
 const MAX_LETTERS: usize = 170;
 
-/// The answer to a query.
+/// The results of a search query.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SearchResults {
-    /// The words that were searched instead, if the query has a typo.
+    /// The corrected query that was searched instead, if the typed one has a typo.
     pub corrected: Option<String>,
-    /// By their kind, and the best of each kind first.
+    /// The results, grouped by kind, with the best of each kind first.
     pub hits: Vec<Hit>,
 }
 
-/// One result.
+/// One search result.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Hit {
-    /// What it is.
     pub kind: HitKind,
-    /// The result's fragment, with the `#`.
+    /// The URL fragment that the result links to, with the `#`.
     pub address: String,
-    /// A question, a term or a heading.
+    /// The title of the result: a question, a term or a heading.
     pub title: String,
-    /// A term and a level, or a chapter. It may be empty.
+    /// The text shown beside the title: a term and a level, or a chapter. May be empty.
     pub note: String,
     /// The explanation of a term, or a sentence with a word of the query. It may be empty.
     pub excerpt: String,
@@ -41,14 +41,14 @@ pub struct Hit {
 /// How well a document answers a query.
 #[derive(Default)]
 struct Score {
-    /// The number of the query's words that it has.
+    /// The number of the query's words that the document contains.
     words: usize,
     points: u32,
 }
 
 impl SearchIndex {
-    /// Finds the documents that have all words, or else most of them. A word may be the beginning of a longer one, have
-    /// another ending, or have a typo.
+    /// Finds the documents that contain all words of `query`, or else most of them. Words also match by prefix, by stem
+    /// and despite typos.
     #[must_use]
     pub fn find(&self, query: &str) -> SearchResults {
         let typed: Vec<String> = words(query).take(MAX_WORDS).collect();
@@ -83,7 +83,8 @@ impl SearchIndex {
         }
     }
 
-    /// `wanted` are those of `all` words that say something.
+    /// Scores the documents that match a query, by document index. `all` are the query's words, and `wanted` are the
+    /// same without stop words.
     fn scores(&self, all: &[String], wanted: &[String]) -> BTreeMap<usize, Score> {
         let mut scores: BTreeMap<usize, Score> = BTreeMap::new();
         for (document, points) in wanted.iter().flat_map(|word| self.points_for(word)) {
@@ -111,7 +112,8 @@ impl SearchIndex {
         found
     }
 
-    /// The stems that a word stands for, each with the percentage that it counts: its own, and those of longer words.
+    /// Returns the stems that `word` matches, each with its weight in per cent: its own stem, and the stems of words
+    /// that it is a prefix of.
     fn stems_for(&self, word: &str) -> BTreeMap<&str, u32> {
         let own = stem(word);
         // `rebalancing` and `rebalance` have different stems, but begin alike.
@@ -127,7 +129,8 @@ impl SearchIndex {
         stems.chain(own.map(|(stem, _)| (stem.as_str(), 100))).collect()
     }
 
-    /// The known word that is nearest to an unknown one. A short word is near to too many.
+    /// Returns the indexed word with the smallest edit distance to `word`. `None` if `word` already has a match, if no
+    /// word is close enough, or if it is short and so close to too many.
     fn correction(&self, word: &str) -> Option<&String> {
         let max_typos = (word.len() / 4).min(2);
         if max_typos == 0 || !self.stems_for(word).is_empty() {
@@ -146,7 +149,7 @@ impl SearchIndex {
     fn hit(&self, document: &Document, points: u32, stems: &BTreeSet<&str>) -> Hit {
         let excerpt = match document.kind {
             HitKind::Term => document.text.clone(),
-            // These would give away the answer, so they have an excerpt only if nothing else explains the result.
+            // An excerpt would give away the answer, so show one only if the title does not explain the match.
             HitKind::Lesson | HitKind::Question if points >= IN_TITLE => String::new(),
             _ => self.excerpt(&document.text, stems),
         };
@@ -159,7 +162,7 @@ impl SearchIndex {
         }
     }
 
-    /// The first sentence with the most of those stems.
+    /// Returns the first sentence of `text` that contains the most of `stems`, shortened if it is too long.
     fn excerpt(&self, text: &str, stems: &BTreeSet<&str>) -> String {
         let count = |sentence: &str| {
             let own = words(sentence).filter_map(|word| self.stems.get(&word));

@@ -18,10 +18,10 @@ pub struct ConsoleRun {
 }
 
 impl ConsoleRun {
-    /// The run of a link at its moment, without the actions that come later.
+    /// Opens the run of a link and advances it to the link's moment, dropping any later actions.
     ///
     /// # Errors
-    /// Why the link cannot be played.
+    /// If the link cannot be played.
     pub fn open(link: &Link) -> Result<Self, String> {
         let mut plan = link.plan(link.lesson());
         let at_us = link.at_us.or(plan.actions.last().map(|last| last.at_us)).unwrap_or(0);
@@ -32,10 +32,10 @@ impl ConsoleRun {
         Ok(run)
     }
 
-    /// The run of a scenario file, at its start.
+    /// Opens the run of a scenario file, at its start.
     ///
     /// # Errors
-    /// The file's mistakes, or why it cannot be played.
+    /// If the file is invalid or cannot be played.
     pub fn from_file(text: &str) -> Result<Self, String> {
         let origin = Origin::from_file(text).map_err(|errors| errors.to_string())?;
         let run = Run::open(Plan::new(origin.scenario.clone()))?;

@@ -13,7 +13,7 @@ struct EventLine<'a> {
     node: String,
     cause: EventId,
     fact: &'static str,
-    /// Only of a message.
+    /// The recipient, if the event is a sent message.
     #[serde(skip_serializing_if = "Option::is_none")]
     to: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

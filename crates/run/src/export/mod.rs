@@ -12,17 +12,17 @@ use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::{Selection, World};
 use serde::{Deserialize, Serialize};
 
-/// What the file of an export holds.
+/// The file format of an export.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ExportFormat {
     /// One event a line, as `partitura run --trace` writes them.
     Trace,
-    /// A column for each measure. A line for each second, for the moment on the page, and for the end.
+    /// CSV with a column per metric, and a row for each second, for the moment shown on the page, and for the end.
     Metrics,
 }
 
 impl ExportFormat {
-    /// The ending of a file's name, without the dot.
+    /// The file name extension, without the dot.
     #[must_use]
     pub fn extension(self) -> &'static str {
         match self {
@@ -41,7 +41,7 @@ impl ExportFormat {
     }
 }
 
-/// A file in the making.
+/// An export in progress, which replays a run and yields the file in pieces.
 pub struct Export {
     format: ExportFormat,
     plan: Plan,
@@ -57,14 +57,14 @@ pub struct Export {
     line_us: Option<Micros>,
 }
 
-/// This number of inputs never causes more events than the trace keeps.
+/// The number of inputs handled per piece. That many never cause more events than the trace keeps.
 const AT_A_TIME: u32 = 100;
 const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
-    /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
-    /// `shown_us` is the moment on the page, and `selection` what the metrics are about.
-    /// `Err` says why the run cannot be played.
+    /// Starts an export from the start to the end of the scenario, or further if the user has played or acted beyond
+    /// that. `shown_us` is the moment on the page, and `selection` the topic and group of the metrics. Fails if the run
+    /// cannot be played.
     pub fn new(
         plan: Plan,
         selection: Selection,
@@ -127,7 +127,7 @@ impl Export {
         Some(text)
     }
 
-    /// The line of this moment. The first one has the header before it.
+    /// Returns the CSV row for the current time, preceded by the header at time 0.
     fn metrics(&self) -> String {
         let measures: Vec<&Measure> = Measure::all()
             .filter(|measure| !matches!(measure.of, MeasureScope::Partition | MeasureScope::Key))

@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub struct HandoutForm {
     /// The title and the task, as they were typed.
     pub task: Task,
-    /// Whether the link opens the start of the lesson, and not this moment.
+    /// Whether the link opens the start of the lesson rather than the current moment.
     pub from_start: bool,
 }
 
@@ -28,11 +28,11 @@ impl HandoutForm {
         }
     }
 
-    /// The fragment that hands out the run of `link`, without the `#`.
+    /// Returns the URL fragment, without the `#`, that shares the run of `link` with this form's task.
     ///
     /// # Errors
     ///
-    /// Why the run does not fit in a link, without a capital letter and a full stop.
+    /// If the run does not fit in a link. The message is a clause, for use inside a sentence.
     pub fn fragment(&self, mut link: Link) -> Result<String, String> {
         if self.from_start {
             (link.step, link.at_us, link.control) = (None, None, None);
@@ -45,7 +45,8 @@ impl HandoutForm {
     }
 }
 
-/// The run on the page at one moment, as far as a file needs it. Of two runs it is the left one.
+/// A snapshot of the run on the page, with what is needed to save it as a file. Of two compared runs, this is the left
+/// one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OpenRun {
     plan: Plan,
@@ -56,7 +57,7 @@ pub struct OpenRun {
 }
 
 impl OpenRun {
-    /// `origin` is the file or the task that the page has opened.
+    /// Takes a snapshot of the playback's left run. `origin` is the file or the task that the page has opened.
     #[must_use]
     pub fn new(playback: &Playback, origin: Option<Rc<Origin>>) -> Self {
         let link = playback.link();
@@ -75,7 +76,7 @@ impl OpenRun {
         &self.plan.scenario.id
     }
 
-    /// The text of the lesson, unless it is a built-in one.
+    /// The text of the lesson's file; `None` for a built-in lesson.
     #[must_use]
     pub fn own_file(&self) -> Option<Rc<str>> {
         self.origin.as_ref()?.file.clone()
@@ -88,13 +89,13 @@ impl OpenRun {
         task.unwrap_or_default()
     }
 
-    /// Whether the lesson's file describes another run.
+    /// Whether the run differs from the one in the lesson's file.
     #[must_use]
     pub fn is_changed(&self) -> bool {
         self.plan.changes() > 0 || self.origin.as_deref().is_some_and(Origin::is_changed)
     }
 
-    /// Says what the class will see of the form.
+    /// Returns a sentence that tells the teacher how the form's title and task will appear to the class.
     #[must_use]
     pub fn effect_of(&self, form: &HandoutForm) -> &'static str {
         if !self.is_changed() || !self.has_steps {
@@ -106,11 +107,11 @@ impl OpenRun {
         }
     }
 
-    /// Gives a draft this run. Returns a warning if the file cannot hold all of it.
+    /// Writes this run into `draft`. Returns a warning if the file cannot hold all of it.
     ///
     /// # Errors
     ///
-    /// Why the run cannot be a script. The draft stays as it is.
+    /// If the run cannot be written as a script. The draft is then unchanged.
     pub fn record_in(&self, draft: &mut Draft) -> Result<Option<String>, String> {
         let (file, lacking) = self.plan.to_file()?;
         draft.take_run(&file)?;
@@ -118,12 +119,12 @@ impl OpenRun {
         Ok((lacking > 0).then(|| format!("A file cannot hold {lacking} of the records that you sent by hand. {cure}")))
     }
 
-    /// A draft to edit, from the lesson's `file` and the changes on the page. The steps stay if the page shows them.
-    /// Warning and error are those of [`OpenRun::record_in`].
+    /// Creates an editable draft from the lesson's `file` and the changes on the page. The steps are kept if the page
+    /// shows them. May also return the warning of [`OpenRun::record_in`].
     ///
     /// # Errors
     ///
-    /// Also the mistakes of `file`.
+    /// If `file` is invalid, or if the run cannot be written as a script.
     pub fn copy_to_edit(&self, file: &str) -> Result<(Draft, Option<String>), String> {
         let mut draft = Draft::open(file)?;
         if self.own_file().is_none() {
@@ -143,12 +144,12 @@ impl OpenRun {
         Ok((draft, warning))
     }
 
-    /// The handout as a lesson whose first step is the task, and what to say when it is saved. `file` is the text of
-    /// the open lesson. A lesson that was changed loses its steps, as in a link.
+    /// Returns the handout as a lesson whose first step is the task, and the message to show once it is saved. `file`
+    /// is the text of the open lesson. A lesson that was changed loses its steps, as in a link.
     ///
     /// # Errors
     ///
-    /// The mistakes of `file`, or why the run cannot be a script.
+    /// If `file` is invalid, or if the run cannot be written as a script.
     pub fn handout_file(&self, file: &str, form: &HandoutForm) -> Result<(Draft, String), String> {
         let (mut draft, mut warning, task) = (Draft::open(file)?, None, form.trimmed());
         if self.is_changed() {

@@ -7,10 +7,10 @@ use std::fmt::Write as _;
 /// The white margin that the standard asks for, in squares.
 const QUIET_ZONE: usize = 4;
 
-/// From where a projected code can be scanned.
+/// How well the back row of a classroom can scan a projected QR code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum QrReach {
-    /// The back row can scan it.
+    /// The code can be scanned from the back row without zooming.
     BackRow,
     /// The back row has to zoom to 2×.
     WithZoom,
@@ -23,12 +23,12 @@ pub struct QrPicture {
     pub size: usize,
     /// The dark squares as the `d` of a `<path>`, with one unit for each square.
     pub path: String,
-    /// From where it can be scanned.
+    /// How well the back row of a classroom can scan the code.
     pub reach: QrReach,
 }
 
 impl QrPicture {
-    /// The longest link for the back row, in bytes: a code of 77 × 77 squares.
+    /// The longest link, in bytes, whose code the back row can scan without zooming: 77 × 77 squares.
     const MAX_FOR_BACK_ROW: usize = 520;
     /// The longest link that gets a code, in bytes: 117 × 117 squares.
     pub const MAX_BYTES: usize = 1273;
@@ -62,7 +62,8 @@ impl QrPicture {
     }
 }
 
-/// All as bytes, so that the size of a code depends only on the length of its link.
+/// Encodes the link in byte mode only, so that the size of the code depends only on the link's length. Returns `None`
+/// if the link does not fit that version and level.
 fn encode(link: &str, version: i16, level: EcLevel) -> Option<QrCode> {
     let mut bits = Bits::new(Version::Normal(version));
     bits.push_byte_data(link.as_bytes()).ok()?;

@@ -32,47 +32,47 @@ use partitura_lesson::practice::PathId;
 use partitura_lesson::{Scenario, ViewId};
 use std::rc::Rc;
 
-/// A run, and where one looks at it.
+/// The contents of a shareable link: a run, and the moment and view at which to open it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Link {
     /// The id of the scenario. It is a built-in one, unless the origin has a file.
     pub scenario: String,
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
-    /// All chance comes from it.
+    /// The seed of all randomness in the run.
     pub seed: u64,
     /// Settings with another value than in the scenario, by the catalogue's order.
     pub settings: Vec<(ScopedSetting, String)>,
-    /// What the person did, by its time.
+    /// The user's actions, in time order.
     pub actions: Vec<Action>,
     /// The open step, from 0. In the text it counts from 1.
     pub step: Option<usize>,
-    /// The moment that is looked at.
+    /// The virtual time at which the link opens the run.
     pub at_us: Option<Micros>,
-    /// The last use of the step's control, if the settings and actions are its changes.
+    /// The last use of the lesson step's control, if the link's settings and actions come from that control.
     pub control: Option<ControlUse>,
-    /// What is different in the run to its right, if two are compared.
+    /// The differences of the right run from the left one, if two runs are compared.
     pub versus: Option<Versus>,
     /// The topic and the group that are shown.
     pub selection: Selection,
-    /// The view that is looked at. `None` leaves it to the lesson.
+    /// The view to open; `None` lets the lesson choose.
     pub view_id: Option<ViewId>,
-    /// The key that is typed in the view of the keys, empty for the hottest; the record that is followed in that of the
-    /// retries, empty for none.
+    /// The key entered in the *Keys* view (empty for the hottest key), or the record followed in the *Retries* view
+    /// (empty for none).
     pub view_key: String,
-    /// How the key in the view of the keys is written.
+    /// The encoding of the key entered in the *Keys* view.
     pub view_as: KeyEncoding,
-    /// The page that has led to the run, and that it leads back to.
+    /// The page that the user came from, and that the run links back to.
     pub path: Option<PathId>,
 }
 
 impl Link {
-    /// A fragment above this many characters is packed.
+    /// The length in characters above which a fragment is compressed.
     pub const LONG: usize = 1_500;
     /// The longest fragment, in characters: some browsers cut longer addresses.
     pub const MAX_CHARS: usize = 30_000;
 
-    /// The scenario's own run.
+    /// Returns the link to the unchanged run of a scenario.
     #[must_use]
     pub fn from_scenario(scenario: &Scenario) -> Self {
         Self {
@@ -114,7 +114,7 @@ impl Link {
         }
     }
 
-    /// The run that it leads to. `scenario` is its [`Link::lesson`].
+    /// Returns the plan of the link's run. `scenario` must be its [`Link::lesson`].
     #[must_use]
     pub fn plan(&self, scenario: Rc<Scenario>) -> Plan {
         Plan {
@@ -125,10 +125,10 @@ impl Link {
         }
     }
 
-    /// Whether it opens a step of a built-in lesson as that is written. It may have a task.
+    /// Whether the link opens a step of an unchanged built-in lesson. The link may have a task.
     ///
     /// # Panics
-    /// In a browser, if its [scenario](Link::scenario_of) is not there.
+    /// In a browser, if its [scenario](Link::scenario_of) has not been loaded.
     #[must_use]
     pub fn is_plain_lesson(&self) -> bool {
         let lesson = self.lesson();
@@ -151,7 +151,7 @@ impl Link {
         let mut fragment = format!("v1;{plain}");
         let must_pack = plain.len() > Self::LONG || self.origin.as_ref().is_some_and(|origin| origin.file.is_some());
         if must_pack || self.origin.is_some() {
-            // A handout takes the shorter form, for its QR code.
+            // A handout uses whichever form is shorter, to keep its QR code small.
             let packed = packing::pack(&plain);
             if must_pack || packed.len() < fragment.len() {
                 fragment = packed;
@@ -164,7 +164,8 @@ impl Link {
         }
     }
 
-    /// The parts of a link whose origin has a file, in any length. It is a message for a worker, and no address.
+    /// Serialises a link whose origin has a file, uncompressed and with no length limit. The result is a message for a
+    /// Web Worker, not a URL.
     pub fn to_unpacked(&self) -> String {
         write::parts(self)
     }
@@ -174,26 +175,26 @@ impl Link {
         read::read_unpacked(parts)
     }
 
-    /// The scenario that a fragment is about. In a browser it must be there before the fragment can be read
-    /// ([`Scenario::take_in`]).
+    /// Returns the id of the scenario that a fragment refers to. In a browser, that scenario must be loaded before the
+    /// fragment can be parsed ([`Scenario::take_in`]).
     #[must_use]
     pub fn scenario_of(fragment: &str) -> &'static str {
         read::scenario_of(fragment)
     }
 
-    /// Reads a fragment, with or without its `#`. What cannot be read is left out, and told. A link to a lesson
-    /// that is gone opens its successor: [`MovedLink`] says what that leaves out.
+    /// Parses a fragment, with or without its `#`. Invalid parts are skipped, and returned as problems. A link to a
+    /// removed lesson opens its successor: [`MovedLink`] says what that leaves out.
     ///
     /// # Panics
-    /// In a browser, if its [scenario](Link::scenario_of) is not there.
+    /// In a browser, if its [scenario](Link::scenario_of) has not been loaded.
     #[must_use]
     pub fn parse(fragment: &str) -> (Self, Vec<LinkProblem>) {
         read::read(fragment)
     }
 }
 
-/// The ids by which the actions of a link name brokers: the value of its `broker.ids`, on both sides. Without
-/// one, they are those of its origin.
+/// Returns the ids by which the actions of both runs of a link name brokers. `value` is the link's `broker.ids`; if it
+/// is empty, the ids of the link's origin apply.
 fn broker_ids(value: &str, link: &Link) -> BrokerIds {
     if let Some(origin) = link.origin.as_ref().filter(|_| value.is_empty()) {
         return origin.scenario.setup.broker_ids.clone();

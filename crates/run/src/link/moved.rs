@@ -3,19 +3,19 @@
 use super::read::{decoded, plain_parts};
 use partitura_lesson::{MOVED, MovedLesson, question_of};
 
-/// An old link, led to the step that took the place of its own.
+/// A link to a removed lesson, redirected to the step that replaces the one it named.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MovedLink {
-    /// The link to that step, without its `#`.
+    /// The fragment of the link to the replacement step, without its `#`.
     pub(super) fragment: String,
-    /// The id of its lesson.
+    /// The id of the lesson that contains the replacement step.
     pub(super) lesson: &'static str,
     /// Whether the old link had settings, actions or a moment. They mean nothing in another run.
     has_left_out: bool,
 }
 
 impl MovedLink {
-    /// What has happened to the lesson.
+    /// The title of the notice about a redirected link.
     pub const TITLE: &str = "This lesson was merged with another one.";
 
     /// Reads a fragment, with or without its `#`. `None` unless it names a lesson that is gone.
@@ -24,7 +24,8 @@ impl MovedLink {
         Self::among(MOVED, fragment)
     }
 
-    /// What the person must know, after [`MovedLink::TITLE`]. `None` if the link has lost nothing.
+    /// Returns the notice to show after [`MovedLink::TITLE`], or `None` if the redirect has dropped nothing from the
+    /// link.
     #[must_use]
     pub fn notice(&self) -> Option<String> {
         let question = question_of(self.lesson).filter(|_| self.has_left_out)?;

@@ -1,4 +1,4 @@
-//! What a link says beside its run: where the page is, and how the control was used.
+//! The parts of a link other than its run: the state of the page, and the last use of a lesson step's control.
 
 use super::Origin;
 use partitura_engine::base::Micros;
@@ -7,16 +7,16 @@ use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;
 
-/// What a link says about the page.
+/// The state of the page that a link restores, such as the open view.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct PagePlace {
-    /// The open view. `None` leaves it to the lesson.
+    /// The open view; `None` lets the lesson choose.
     pub view_id: Option<ViewId>,
     /// The key, record or group that is shown; empty for none.
     pub key: String,
-    /// The encoding of the key in the view of the keys.
+    /// The encoding of the key entered in the *Keys* view.
     pub encoding: KeyEncoding,
-    /// The page that has led to the run, and that it leads back to.
+    /// The page that the user came from, and that the run links back to.
     pub path: Option<PathId>,
     /// Whether the link names a moment of a run, and no step of a lesson.
     pub is_moment: bool,
@@ -24,10 +24,10 @@ pub struct PagePlace {
     pub origin: Option<Rc<Origin>>,
 }
 
-/// The last use of the open step's control. A link has it, too.
+/// The last use of the open lesson step's control, as a link stores it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ControlUse {
-    /// The moment of its change.
+    /// The virtual time at which the control's change was made.
     pub at_us: Micros,
     /// The index of the value that was chosen; `None` for a button and a key.
     pub value: Option<usize>,

@@ -37,7 +37,7 @@ impl LinkProblem {
     }
 }
 
-/// `part 4 "partitons=8": no such setting; did you mean partitions?`
+/// Formats the problem, such as `part 4 "partitons=8": no such setting; did you mean partitions?`.
 impl fmt::Display for LinkProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.part {

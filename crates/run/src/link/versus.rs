@@ -8,7 +8,7 @@ use partitura_lesson::Scenario;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// The differences of the right run.
+/// The differences of a link's right run from its left run, when two runs are compared.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Versus {
     /// The seed of all randomness in the right run.

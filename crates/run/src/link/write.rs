@@ -19,7 +19,7 @@ const VALUE: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b':')
     .remove(b'/');
 
-/// As [`VALUE`], for texts that a colon separates.
+/// The characters to escape in texts that a colon separates: those of [`VALUE`], and the colon.
 const PIECE: &AsciiSet = &VALUE.add(b':');
 
 /// Writes all parts after the version.
@@ -79,7 +79,8 @@ pub(super) fn parts(link: &Link) -> String {
     protect_end(text)
 }
 
-/// Writes the parts that change the left run of a scenario with that seed.
+/// Writes the link parts that change the left run: its settings, its actions, and its seed if that differs from the
+/// scenario's `seed`.
 pub(super) fn changes(link: &Link, seed: u64) -> String {
     let mut text = String::new();
     settings(&mut text, link, Some(seed));
@@ -128,7 +129,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
     }
 }
 
-/// A command as a link has it: `crash:b3`.
+/// Formats a command for a link, such as `crash:b3`.
 pub fn action(command: &Command, ids: &BrokerIds) -> String {
     match command {
         Command::For { name, command } => format!("{name}/{}", action(command, ids)),

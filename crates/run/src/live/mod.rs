@@ -1,6 +1,7 @@
-//! A run that follows a running `partitura serve`. Its inputs are the entries of a journal that is still growing.
+//! A run that follows a running `partitura serve`. The run's inputs are the entries of a journal that is still growing.
 //!
-//! **Invariant:** such a run never passes the horizon, because an input before that moment could still arrive.
+//! **Invariant:** such a run never passes the horizon, the time up to which all inputs are known, because later inputs
+//! may still be missing.
 
 use crate::journal::{JournalEntry, JournalInput, JournalReader};
 use crate::{Plan, Run};
@@ -8,7 +9,7 @@ use partitura_engine::base::Micros;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The journal so far. A run and its copies share it.
+/// The journal received from a server so far, shared by a live run and its clones.
 #[derive(Debug, Clone, Default)]
 pub struct Feed(Rc<RefCell<Received>>);
 
@@ -17,29 +18,31 @@ struct Received {
     reader: JournalReader,
     entries: Vec<JournalEntry>,
     horizon_us: Micros,
-    /// The moment of the last digest that was the same as the server's.
+    /// The time of the last digest that matched the server's.
     agreed_us: Option<Micros>,
     disagreement: Option<String>,
 }
 
 impl Feed {
-    /// The most bytes of a journal that a page takes. Its entries and its world need many times as much memory.
+    /// The maximum size of a journal that the page accepts. The parsed entries and the world need many times as much
+    /// memory.
     pub const MAX_BYTES: u64 = 50_000_000;
 
-    /// Takes the next bytes. With `complete_until_us`, no entry up to that moment will follow.
+    /// Consumes the next bytes of the journal. `complete_until_us`, if given, promises that no entry up to that time
+    /// will follow.
     ///
     /// # Errors
     /// Those of [`JournalReader::read`].
     pub fn receive(&self, bytes: &[u8], complete_until_us: Option<Micros>) -> Result<(), String> {
         let own = &mut *self.0.borrow_mut();
         own.entries.extend(own.reader.read(bytes)?);
-        // More entries can have the moment of the last one.
+        // More entries may follow with the same time as the last one.
         let before_last = own.entries.last().map_or(0, |last| last.at_us.saturating_sub(1));
         own.horizon_us = own.horizon_us.max(complete_until_us.unwrap_or(before_last));
         Ok(())
     }
 
-    /// Number of the bytes that it has taken.
+    /// The number of bytes received so far.
     pub fn bytes(&self) -> u64 {
         self.0.borrow().reader.bytes()
     }
@@ -49,7 +52,7 @@ impl Feed {
         self.0.borrow().horizon_us
     }
 
-    /// The last moment at which the replay had the server's digest.
+    /// The last time at which the replay's digest matched the server's; `None` before the first match.
     pub fn agreed_us(&self) -> Option<Micros> {
         self.0.borrow().agreed_us
     }
@@ -76,7 +79,7 @@ impl Feed {
         Ok(Some(run))
     }
 
-    /// Whether an action has come through the API at that moment. Those of the script are not in the journal.
+    /// Whether an action came through the server's API at `at_us`. Scripted actions are not in the journal.
     pub fn has_action_at(&self, at_us: Micros) -> bool {
         let entries = &self.0.borrow().entries;
         let later = &entries[entries.partition_point(|entry| entry.at_us < at_us)..];
@@ -91,7 +94,7 @@ impl Feed {
 }
 
 impl Run {
-    /// Why a run with real clients cannot be played in another way.
+    /// The error message for an attempt to change a run with real clients.
     pub const ONLY_ONCE: &str = "Real clients take part in this run, so it cannot be played in another way.";
 
     /// The journal that the run follows; `None` for the run of a plan.
@@ -99,12 +102,12 @@ impl Run {
         self.feed.as_ref()
     }
 
-    /// Whether it follows a server.
+    /// Whether the run follows a running server.
     pub fn is_live(&self) -> bool {
         self.feed.is_some()
     }
 
-    /// The last moment that the run can go to.
+    /// The latest time that the run can advance to. Only a live run has such a limit.
     pub(crate) fn horizon_us(&self) -> Micros {
         self.feed.as_ref().map_or(Micros::MAX, Feed::horizon_us)
     }

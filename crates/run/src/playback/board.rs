@@ -1,4 +1,4 @@
-//! Changes of the design on the board, and runs of it that a verdict shows.
+//! Plays designs that were edited on the board, and the runs that a challenge's verdict offers to show.
 
 use super::{Answer, Playback};
 use crate::Plan;
@@ -8,11 +8,12 @@ use partitura_lesson::Speed;
 use partitura_lesson::challenge::Challenge;
 use std::ops::Range;
 
-/// By then the brokers are up, and the groups have their partitions.
+/// The time by which the brokers are up and the groups have their partitions.
 const READY_US: Micros = 5_000_000;
 
 impl Playback {
-    /// Chooses real time. A run at its start goes on to where its design is at work, and plays if `may_play`.
+    /// Sets the speed to real time. A run at its start skips ahead to when its design is up and running, and plays if
+    /// `may_play`.
     pub fn open_challenge(&mut self, may_play: bool) {
         self.player.set_speed(Speed::Permille(1_000));
         let challenge = self.run().scenario().challenge.as_ref();
@@ -22,7 +23,8 @@ impl Playback {
         }
     }
 
-    /// Plays the edited design from its start. `what` names the change. A challenge's board restarts without a word.
+    /// Replays the run with the edited design. `what` names the change in the resulting message; a challenge shows no
+    /// message.
     pub(super) fn edit(&mut self, mut plan: Plan, what: &str) -> Answer {
         let now = self.moment();
         let done = plan.actions.partition_point(|action| action.at_us <= now);
@@ -44,12 +46,13 @@ impl Playback {
         self.continue_with(plan, from_us, true)
     }
 
-    /// Skips these spans of virtual time from now on, as a lesson skips its waiting. They must ascend.
+    /// Sets the spans of virtual time that playing skips from now on, as a lesson skips its waits. The spans must be in
+    /// ascending order.
     pub fn skip_waits(&mut self, waits: Vec<Range<Micros>>) {
         self.waits = waits;
     }
 
-    /// Plays another plan alone, from that moment on.
+    /// Replaces the run with one of `plan`, ends any comparison, and seeks to `at_us`.
     fn continue_with(&mut self, plan: Plan, at_us: Micros, is_playing: bool) -> Answer {
         if let Err(problem) = self.runs.left.play(plan) {
             return Answer::Refused(problem);

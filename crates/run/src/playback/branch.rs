@@ -8,26 +8,26 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use std::rc::Rc;
 
-/// More branches would push the picture aside. Undo still leads to older ones.
+/// The maximum number of branches, because more would push the picture aside. Undo still leads to older ones.
 const MAX: usize = 3;
 
-/// A future that the person has left.
+/// An alternative future of the run, which the user left by making a change in the past.
 #[derive(Clone)]
 pub(super) struct Branch {
     pub(super) plans: Sides<Plan>,
     pub(super) seen: Rc<Seen>,
 }
 
-/// A branch on the timeline.
+/// A branch as the timeline shows it: an alternative future that the user has left.
 #[derive(Debug, Clone, PartialEq)]
 pub struct BranchLane {
-    /// Where it parts from the run on the screen.
+    /// The time at which the branch diverges from the run on the screen.
     pub from_us: Micros,
-    /// The furthest moment that the user reached in it.
+    /// The furthest time that the user reached in the branch.
     pub until_us: Micros,
     /// The branch's first difference: `without "crash broker 3"`.
     pub words: String,
-    /// What happened in it after it had parted.
+    /// The branch's timeline markers from the point of divergence on.
     pub marks: Vec<Mark>,
 }
 
@@ -60,7 +60,8 @@ impl Playback {
         self.branches.iter().map(lane).collect()
     }
 
-    /// The first moment at which one of the runs differs from its side of the branch.
+    /// Returns the earliest time at which one of the runs diverges from its counterpart in `branch`, or `None` if none
+    /// does.
     pub(super) fn parts_from(&self, branch: &Branch) -> Option<Micros> {
         let parts = |(side, run): (_, &Run)| run.plan().parts_from(branch.plans.get(side)?);
         self.runs.iter().filter_map(parts).min()
@@ -74,7 +75,8 @@ impl Playback {
         self.play_plans(&plans, seen.until_us)
     }
 
-    /// Follows a change of the plans. `left` becomes a branch, and a branch with the new plans is no longer one.
+    /// Updates the branches after the plans have changed: adds the abandoned future `left`, and removes the branch that
+    /// equals the new plans.
     pub(super) fn branch_off(&mut self, left: Option<Branch>) {
         let plans = self.plans();
         let same = self.branches.iter().position(|branch| branch.plans == plans);

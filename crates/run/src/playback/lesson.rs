@@ -1,4 +1,4 @@
-//! A lesson on the screen: each step asks, plays its clip, and pauses.
+//! Plays a lesson: each step asks its question, plays its clip, and pauses.
 
 use super::{Answer, Playback, Seek};
 use crate::guess::{Given, Guess};
@@ -12,26 +12,26 @@ use partitura_format::counted;
 use partitura_lesson::{Ask, Details, IntendedSymptoms, Pointer, Speed, Step, ViewId};
 use std::ops::Range;
 
-/// Waiting that is skipped: `8 seconds later`.
+/// A wait that the playback skips, and announces as `8 seconds later`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Later {
     /// The wait's length, in virtual time.
     pub us: Micros,
-    /// Since when it is reported, on the wall clock.
+    /// The wall-clock time since which the skip has been announced.
     since_us: Option<u64>,
 }
 
 impl Later {
-    /// How long it is reported, on the wall clock.
+    /// How long a skip is announced, in wall-clock time.
     const TOLD_US: u64 = 1_200_000;
-    /// Less waiting is not reported.
+    /// Shorter waits are not announced.
     const MIN_US: Micros = 1_000_000;
 
     fn new(us: Micros) -> Option<Self> {
         (us >= Self::MIN_US).then_some(Self { us, since_us: None })
     }
 
-    /// `8 seconds later`, `2 minutes later`.
+    /// Formats the announcement, such as `8 seconds later` or `2 minutes later`.
     pub fn words(self) -> String {
         let seconds = (self.us + 500_000) / 1_000_000;
         let length = match seconds / 60 {
@@ -45,16 +45,16 @@ impl Later {
 /// The picture of a step that an author is still writing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DraftedStep {
-    /// What it draws.
+    /// The details that the step's picture shows.
     pub details: Details,
-    /// What it marks.
+    /// The things that the step highlights in the picture.
     pub highlight: Vec<Pointer>,
-    /// Whether the author looks for one more thing to mark.
+    /// Whether the author is picking another thing to highlight.
     pub is_marking: bool,
 }
 
 impl Playback {
-    /// Whether each step plays its clip and stops.
+    /// Whether the playback is in lesson mode, where each step plays its clip and stops.
     pub fn is_lesson(&self) -> bool {
         self.is_lesson
     }
@@ -71,7 +71,7 @@ impl Playback {
             .or(self.drafted.as_ref().map(|step| step.details))
     }
 
-    /// Gives a run without steps the picture of a step that is still being written. `None` ends that.
+    /// Shows a run without steps as the step that is being written in the editor would. `None` ends this preview.
     pub fn set_drafted_step(&mut self, step: Option<DraftedStep>) {
         self.drafted = step;
     }
@@ -81,7 +81,8 @@ impl Playback {
         self.drafted.as_ref()
     }
 
-    /// What is no fault now: what the open step intends, and after a change of the run only what the whole lesson does.
+    /// Returns the symptoms that are intended now, and so are not shown as faults: those of the open step, or only
+    /// those of the whole lesson once the user has changed the run.
     pub fn intended(&self) -> IntendedSymptoms {
         let step = self.step().filter(|_| !self.is_off_the_story());
         step.map_or(self.run().scenario().intended, |step| step.intended)
@@ -111,7 +112,7 @@ impl Playback {
             .unwrap_or(ViewId::Brokers)
     }
 
-    /// Waiting that is skipped now.
+    /// The skipped wait that is currently announced, if any.
     pub fn later(&self) -> Option<Later> {
         self.later
     }
@@ -129,7 +130,8 @@ impl Playback {
             .filter_map(|guess| Some((guess, steps.get(guess.step)?.ask.as_ref()?)))
     }
 
-    /// The score needs the solutions of clips that were left before their end, too.
+    /// Opens the lesson's summary. Fills in the solutions of clips that were left before their end, because the score
+    /// needs them.
     pub(super) fn open_summary(&mut self) {
         self.is_at_summary = true;
         if self
@@ -149,15 +151,15 @@ impl Playback {
         self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none()
     }
 
-    /// Whether the title of that step gives no answer away.
+    /// Whether a step can be revealed without spoiling an answer: it has no question, or the user has responded to it.
     pub fn is_told(&self, step: usize) -> bool {
         let asks = |step: &Step| step.ask.is_some();
         let guessed = self.guesses.iter().any(|guess| guess.step == step);
         guessed || !self.run().scenario().steps.get(step).is_some_and(asks)
     }
 
-    /// Whether the person has changed the run, so that the text describes another one. The changes of a
-    /// step's control are part of the story.
+    /// Whether the user has changed the run, so that the lesson's text no longer describes it. Changes made with a
+    /// step's control do not count.
     pub fn is_off_the_story(&self) -> bool {
         !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && self.control_use().is_none()
     }
@@ -167,8 +169,8 @@ impl Playback {
         self.is_lesson && !self.is_off_the_story() && self.control_use().is_none()
     }
 
-    /// The virtual time of one *beat* of the story: a second on the screen, in which only one thing changes. It is 0
-    /// outside of the story, and when the clip is over.
+    /// Returns the virtual time that one second on the screen covers, in which a lesson shows only one change. Returns
+    /// 0 unless the step plays as written at a fixed speed and its clip is not over.
     pub fn beat_us(&self) -> Micros {
         match self.speed() {
             Speed::Permille(permille) if self.is_story() && !self.is_clip_over() => 1_000 * Micros::from(permille),
@@ -176,7 +178,7 @@ impl Playback {
         }
     }
 
-    /// The open step's caption now; `None` before its first one, and outside of the story.
+    /// The open step's current caption; `None` before its first one, or if the step does not play as written.
     pub fn caption(&self) -> Option<&Headline> {
         let captions = &self.run().projections().captions;
         captions
@@ -189,7 +191,7 @@ impl Playback {
         self.step().is_some_and(|step| self.now() >= step.until_us())
     }
 
-    /// Whether later events of the lesson are held back because of a change.
+    /// Whether the lesson's later scripted commands are suppressed because the user has changed the run.
     pub fn is_script_held(&self) -> bool {
         let mut actions = self.run().plan().actions.iter();
         actions.any(|action| action.command == Command::HoldScript)
@@ -228,7 +230,7 @@ impl Playback {
             .filter(|_| self.pause_at.is_some() && self.control_use().is_none())
     }
 
-    /// The result of the last change, while it lies ahead.
+    /// The predicted result of the last change, as long as it is still in the future.
     pub fn ahead(&self) -> Option<&Headline> {
         self.ahead.as_ref().filter(|ahead| ahead.at_us > self.now())
     }
@@ -242,7 +244,8 @@ impl Playback {
         self.runs.iter_mut().for_each(|(_, run)| run.open_step(step));
     }
 
-    /// The waiting that is skipped next. A person who goes back into a wait can watch it.
+    /// Returns the next wait to skip. A wait that has already begun is not skipped, so a user who seeks back into it
+    /// can watch it.
     pub(super) fn next_skip(&self) -> Option<Range<Micros>> {
         match self.playing_clip() {
             Some(clip) => clip.next_skip(self.now()).cloned(),
@@ -272,7 +275,7 @@ impl Playback {
         self.playing_clip()?.next_speed_change(self.now())
     }
 
-    /// Runs ahead over waiting, and reports it.
+    /// Seeks to the end of a wait, and announces the skip.
     pub(super) fn skip(&mut self, skip: &Range<Micros>) {
         self.later = Later::new(skip.end - skip.start);
         self.player.set_playing(false);
@@ -283,13 +286,14 @@ impl Playback {
         });
     }
 
-    /// Reports in a lesson that the next step begins later.
+    /// In a lesson, announces that the time up to `to` is skipped.
     pub(super) fn tell_of_waiting(&mut self, to: Micros) {
         let now = self.now();
         self.later = Later::new(to.saturating_sub(now)).filter(|_| self.is_lesson && now > 0);
     }
 
-    /// Whether skipped waiting is still reported.
+    /// Returns whether a skipped wait is still being announced at `wall_us`, and ends the announcement once it has
+    /// expired.
     pub(super) fn tells_of_waiting(&mut self, wall_us: u64) -> bool {
         let Some(later) = &mut self.later else { return false };
         let since_us = *later.since_us.get_or_insert(wall_us);
@@ -300,7 +304,7 @@ impl Playback {
         false
     }
 
-    /// Begins a clip, or continues it after skipped waiting.
+    /// Records the initial counts for the open step's metric and question, if the run is at the start of its clip.
     pub(super) fn begin_clip(&mut self) {
         let is_story = self.control_use().is_none();
         let Some(step) = self.step().filter(|step| is_story && step.at_us == self.now()) else {
@@ -320,7 +324,7 @@ impl Playback {
         }
     }
 
-    /// Ends a clip: the run shows the right answer.
+    /// Ends a clip: computes the solution of the open step's question from the run.
     pub(super) fn end_clip(&mut self) {
         let step = self.step;
         let of_story = self.step().filter(|_| self.control_use().is_none());
@@ -340,7 +344,8 @@ impl Playback {
         }
     }
 
-    /// A link to a later moment of the clip shows the answer anyway.
+    /// Skips the open step's question if a link opens at a time other than the step's start, which shows the answer
+    /// anyway.
     pub(super) fn pass_if_later(&mut self, at_us: Micros) {
         if self.step().is_some_and(|step| step.at_us != at_us) {
             self.pass_question();
@@ -378,13 +383,13 @@ impl Playback {
         }
     }
 
-    /// Looks for the result of a change.
+    /// Starts a background lookahead for the result of `command`.
     pub(super) fn await_result(&mut self, command: &Command) {
         self.ahead = None;
         self.outlook = Outlook::new(&mut self.runs.left, command);
     }
 
-    /// Plays ahead in spare time. Returns whether there is a result.
+    /// Advances the background lookahead while `may_go_on` allows. Returns whether it has just found a result.
     pub(super) fn look_ahead(&mut self, may_go_on: impl FnMut() -> bool) -> bool {
         let Some(outlook) = &mut self.outlook else { return false };
         if outlook.play(may_go_on) {
@@ -395,10 +400,10 @@ impl Playback {
         self.ahead.is_some()
     }
 
-    /// Goes to just before the result of the last change, and plays through it slowly. A run without a lesson
-    /// that plays goes on at its speed.
+    /// Seeks to just before the result of the last change, and plays through it slowly. A run without a lesson that is
+    /// already playing keeps its speed.
     pub(super) fn go_to_outlook(&mut self) {
-        /// How much is shown before and after it.
+        /// The virtual time shown before and after the result.
         const AROUND_US: Micros = 150_000;
         let Some(at_us) = self.ahead().map(|ahead| ahead.at_us) else {
             return;

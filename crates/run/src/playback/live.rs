@@ -8,24 +8,26 @@ use partitura_engine::setup::write_action;
 use partitura_engine::sim::{Command, Focus, Selection};
 use partitura_lesson::Speed;
 
-/// The journal comes in pieces. A picture that is a little behind has something to play between two of them.
+/// How far the picture may lag behind the server. The journal arrives in chunks, and a small lag leaves something to
+/// play between them.
 const MAX_BEHIND_US: Micros = 300_000;
-/// Another topic makes the run play again from its start. That is quick up to this many events.
+/// Switching the topic replays the run from its start, which is quick up to this many events.
 const QUICK_EVENTS: EventId = 200_000;
 
-/// What a playback keeps for a run that follows a server.
+/// The extra state of a playback whose run follows a server.
 #[derive(Default)]
 pub(super) struct Following {
     /// Whether the picture keeps up with the server.
     is_at_present: bool,
     /// The actions that the server has not got yet, as text.
     outgoing: Vec<String>,
-    /// The number of events from which the picture may turn to a busier topic. It never does after the person's choice.
+    /// The event count from which the picture may switch to a busier topic. It never switches once the user has chosen
+    /// a topic.
     turns_from: EventId,
 }
 
 impl Playback {
-    /// Follows the present of a run that a [`Feed`](crate::live::Feed) has opened.
+    /// Creates a playback that follows the present of a run that a [`Feed`](crate::live::Feed) has opened.
     pub fn following(run: Run) -> Self {
         let mut playback = Self::new(run).without_scouts();
         playback.go_to_present();
@@ -37,7 +39,8 @@ impl Playback {
         self.following.is_at_present
     }
 
-    /// The actions since the last call. They come back through the journal once the server has taken them.
+    /// Takes the actions to send to the server, as text. They come back through the journal once the server has applied
+    /// them.
     pub fn take_outgoing(&mut self) -> Vec<String> {
         std::mem::take(&mut self.following.outgoing)
     }
@@ -48,7 +51,7 @@ impl Playback {
         self.go_to(self.run().horizon_us(), true);
     }
 
-    /// The moment that a frame has to reach at least.
+    /// The earliest time that a frame must reach to keep up with the server; 0 if the picture is not following it.
     pub(super) fn present_us(&self) -> Micros {
         match self.following.is_at_present {
             true => self.run().horizon_us().saturating_sub(MAX_BEHIND_US),
@@ -65,7 +68,7 @@ impl Playback {
         }
         let records =
             |topic: Focus| (topic.partition_count() > 0 && topic.framework().is_none()).then(|| topic.writes().sent);
-        // Two topics with about as many records must not take turns.
+        // Require a margin, so that the picture does not flap between two topics with similar counts.
         let has_turned = run.selection().topic.is_some();
         let to_beat = records(run.focus()).map(|sent| if has_turned { sent + sent / 4 } else { sent });
         let busiest = run.world().topics().max_by_key(|topic| records(*topic));
@@ -109,7 +112,7 @@ impl Playback {
         Answer::Done
     }
 
-    /// An action happens in the server's present, so the picture goes there.
+    /// Queues an action for the server, and returns the picture to the present, where the action will happen.
     fn send(&mut self, command: Command) -> Answer {
         let Some(text) = write_action(&self.run().addressed(command)) else {
             return Answer::Refused("The server cannot take this action.".to_owned());

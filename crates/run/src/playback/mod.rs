@@ -1,4 +1,5 @@
-//! The run or two runs on the screen, the player, and the position in the lesson. It carries out every [`Intent`].
+//! The playback: one or two runs on the screen, the player, and the position in the lesson. The playback carries out
+//! every [`Intent`].
 
 mod board;
 mod branch;
@@ -32,29 +33,29 @@ const SKIP_US: Micros = 5_000_000;
 
 /// One run, or two that are compared, with speed, lesson step, branches and undo.
 pub struct Playback {
-    /// With a right one while two runs are compared. Both are always at the same moment.
+    /// The left run, and a right one while two are compared. Both are always at the same virtual time.
     runs: Sides<Run>,
     /// The runs that a changed setting applies to.
     on: On,
     player: Player,
-    /// From 0.
+    /// The index of the open lesson step.
     step: usize,
     /// The moment at which the open step pauses the run.
     pause_at: Option<Micros>,
     seek: Option<Seek>,
-    /// Whether each step plays its clip and stops.
+    /// Whether the playback is in lesson mode, where each step plays its clip and stops.
     is_lesson: bool,
     /// The details of the step that an author is writing.
     drafted: Option<DraftedStep>,
-    /// The metric of the step at the start of the clip.
+    /// The value of the open step's metric at the start of its clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
     control: control::ControlState,
-    /// Whether the summary has followed the last step.
+    /// Whether the lesson's summary is shown, after its last step.
     is_at_summary: bool,
-    /// Waiting that was skipped, while it is reported.
+    /// The skipped wait that is currently announced, as in `8 seconds later`.
     later: Option<Later>,
-    /// The waiting that a run outside of a lesson skips, in ascending order.
+    /// The spans of virtual time that a run outside of a lesson skips, in ascending order.
     waits: Vec<std::ops::Range<Micros>>,
     /// Looks ahead for the result of the last change.
     outlook: Option<Outlook>,
@@ -62,34 +63,34 @@ pub struct Playback {
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
     problems: ShortMap<&'static str, String>,
-    /// Counts the runs. Nothing that was drawn of one holds for the next.
+    /// A counter that increases whenever the run is replaced or rewound, which invalidates everything drawn so far.
     run_number: u64,
     jumps: u64,
-    /// What lies ahead after a jump back.
+    /// The furthest time reached and the timeline up to it, kept after a jump back.
     seen: Option<Rc<time::Seen>>,
-    /// The oldest first.
+    /// The alternative futures that the user has left, the oldest first.
     branches: Vec<branch::Branch>,
-    /// By [`UndoDirection`](crate::intent::UndoDirection): the versions that it leads to, the next one last.
+    /// The undo and redo stacks, indexed by [`UndoDirection`](crate::intent::UndoDirection). The next version is last.
     versions: [Vec<undo::Version>; 2],
-    /// What `seek` looks for, if it does not know its moment.
+    /// The search that `seek` performs, if its target time is not known in advance.
     search: Option<search::Search>,
-    /// Why the last search has found nothing.
+    /// A pending message for the user: why a search found nothing, or why a delayed input to a control was refused.
     news: Option<String>,
-    /// Whether the runs are played ahead in spare time.
+    /// Whether the runs are played ahead in idle time, to create keyframes.
     scouts: bool,
-    /// The first frame after the last change, on the wall clock.
+    /// The wall-clock time of the first frame after the last intent.
     touched_us: Option<u64>,
     following: live::Following,
-    /// The last preset, for as long as the run is the one that it has set up.
+    /// The last preset that was played. It applies only while the run is still the one that it set up.
     tried: Option<Tried>,
 }
 
-/// A fast run to a moment, in slices.
+/// A seek in progress: the run advances to a target time as fast as it can, over several frames.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Seek {
-    /// The virtual time at which it began, for a progress bar.
+    /// The virtual time at which the seek began, for a progress bar.
     pub from: Micros,
-    /// The virtual time at which it ends. For a search, this is the limit.
+    /// The virtual time at which the seek ends. For a search, this is the limit.
     pub to: Micros,
     /// Whether the run is played afterwards.
     pub play: bool,
@@ -98,7 +99,7 @@ pub struct Seek {
 /// The outcome of an [`Intent`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Answer {
-    /// Visible on the page.
+    /// Done, with no message: the effect is visible on the page.
     Done,
     /// Done, with a message.
     Said(String),
@@ -107,10 +108,10 @@ pub enum Answer {
 }
 
 impl PagePlace {
-    /// The link of the playback's moment, with this place of the page.
+    /// Returns the link to the playback's current moment, with this page state.
     #[must_use]
     pub fn link(&self, playback: &Playback) -> Link {
-        // The view of the step needs no name, so that the link still fits if the step is left out of it.
+        // The step's own view is omitted, so that the link is still right if someone removes the step from it.
         let needs_name = |view_id: &ViewId| *view_id != playback.step_view() || !self.key.is_empty();
         Link {
             origin: self.origin.clone(),
@@ -124,14 +125,14 @@ impl PagePlace {
 }
 
 impl Playback {
-    /// At the first step of the lesson, or at the start of the run.
+    /// Creates a playback at the first step of the lesson, or at the start of the run.
     pub fn new(run: Run) -> Self {
         let mut playback = Self::empty(run);
         playback.go_to_step(0);
         playback
     }
 
-    /// At the step and the moment of a link, as far as the link names them.
+    /// Creates a playback at the step and the time that a link names, if it names them.
     pub fn at(run: Run, step: Option<usize>, at_us: Option<Micros>) -> Self {
         let mut playback = Self::empty(run);
         playback.go_to_step(step.unwrap_or(0));
@@ -176,13 +177,13 @@ impl Playback {
         }
     }
 
-    /// Continues to count the runs of the playback that this one replaces.
+    /// Continues the run counter of the playback that this one replaces, so that the views notice the change.
     pub fn after(mut self, before: &Self) -> Self {
         self.run_number += before.run_number + 1;
         self
     }
 
-    /// The left one of two.
+    /// The run, or the left one if two are compared.
     pub fn run(&self) -> &Run {
         &self.runs.left
     }
@@ -207,17 +208,17 @@ impl Playback {
         self.player.speed()
     }
 
-    /// Whether it plays, or will play after running ahead.
+    /// Whether the run is playing, or will play once the current seek ends.
     pub fn is_playing(&self) -> bool {
         self.seek.map_or(self.player.is_playing(), |seek| seek.play)
     }
 
-    /// The fast run that is under way; `None` while the run plays at its speed, or pauses.
+    /// The seek in progress; `None` while the run plays at its speed, or is paused.
     pub fn seek(&self) -> Option<Seek> {
         self.seek
     }
 
-    /// From 0.
+    /// The index of the open lesson step.
     pub fn step_number(&self) -> usize {
         self.step
     }
@@ -232,7 +233,8 @@ impl Playback {
         &self.problems
     }
 
-    /// Counts the runs. When it changes, nothing on the screen is continued.
+    /// A counter that increases whenever the run is replaced or rewound. Nothing on the screen carries over when it
+    /// changes.
     pub fn run_number(&self) -> u64 {
         self.run_number
     }
@@ -274,7 +276,7 @@ impl Playback {
         true
     }
 
-    /// Carries out an intent, or says why not.
+    /// Carries out an intent, or refuses it with a reason.
     pub fn execute(&mut self, intent: Intent) -> Answer {
         self.touched_us = None;
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
@@ -311,7 +313,7 @@ impl Playback {
                 }
                 self.settle();
             }
-            // On the way to a moment, these would count from the wrong one.
+            // During a seek, these would go back from the wrong time, so they are ignored.
             Intent::StepBack | Intent::Previous(_) if self.moment() != self.now() => {}
             Intent::StepBack => return self.step_back(),
             Intent::Restart => {
@@ -344,7 +346,8 @@ impl Playback {
             }
             Intent::SetSeed(value) => return self.set(None, &value, self.on()),
             Intent::Act(command) => {
-                // Actions that the person has seen belong to the old future. Those that a link has planned stay.
+                // The new action replaces the later actions that the user has already seen play. Unseen ones, as from a
+                // link, stay.
                 let seen_us = self.furthest();
                 let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| RunChange::Live);
                 let answer = self.change(On::Both, act, "");
@@ -430,7 +433,7 @@ impl Playback {
         self.run_number += 1;
     }
 
-    /// Both sides are at the same moment.
+    /// The current virtual time, which is the same in both runs.
     fn now(&self) -> Micros {
         self.runs.left.now()
     }

@@ -8,14 +8,14 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Selection;
 
 /// A preset that was played.
+#[allow(missing_docs)] // Plain data.
 pub struct Tried {
-    /// The preset's button.
     pub preset: Preset,
     plans: PresetPlans,
 }
 
 impl Tried {
-    /// Says which settings it has changed, in a whole sentence.
+    /// Returns a sentence that lists the settings that the preset has changed.
     pub fn changes(&self) -> String {
         match &self.plans.changes[..] {
             [] => "No setting has changed.".to_owned(),
@@ -23,7 +23,7 @@ impl Tried {
         }
     }
 
-    /// Whether it is the crash with `acks=1`, which [`Intent::CrashAgainWithAcksAll`] can repeat.
+    /// Whether the preset is the crash with `acks=1`, which [`Intent::CrashAgainWithAcksAll`] can repeat.
     ///
     /// [`Intent::CrashAgainWithAcksAll`]: crate::intent::Intent::CrashAgainWithAcksAll
     pub fn can_be_made_safe(&self, playback: &Playback) -> bool {
@@ -32,7 +32,7 @@ impl Tried {
 }
 
 impl Playback {
-    /// The last preset, for as long as the run is the one that it has set up.
+    /// The last preset that was played; `None` once the run differs from the one that it set up.
     pub fn tried(&self) -> Option<&Tried> {
         self.tried
             .as_ref()
@@ -64,7 +64,7 @@ impl Playback {
         self.play_preset(plans, None, said)
     }
 
-    /// On an error, nothing has changed.
+    /// Loads and plays the plans of a preset, with `said` as the message. On an error, nothing has changed.
     fn play_preset(&mut self, plans: Result<PresetPlans, String>, preset: Option<Preset>, said: &str) -> Answer {
         let checked = plans.and_then(|plans| {
             for plan in plans.right.iter().chain([&plans.left]) {

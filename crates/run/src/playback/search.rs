@@ -9,13 +9,13 @@ use partitura_format::clock_ms;
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
 const MIN_US: Micros = 120_000_000;
-/// A search looks at the run at least this often. A condition that holds for a shorter time can be missed.
+/// The maximum virtual time between two checks of a search. A condition that holds for a shorter time can be missed.
 const STRIDE_US: Micros = 20_000;
 
 /// A search that is going on. The run plays ahead at full speed.
 pub(super) struct Search {
     goal: Goal,
-    /// What is looked for, in words.
+    /// A description of the goal, for display.
     words: String,
     from_us: Micros,
 }
@@ -64,12 +64,12 @@ impl Playback {
         Answer::Done
     }
 
-    /// What is looked for, while a search is going on.
+    /// A description of the goal of the search in progress, if any.
     pub fn sought(&self) -> Option<&str> {
         self.search.as_ref().map(|search| &*search.words)
     }
 
-    /// How a search has ended without a result. Each message is returned once.
+    /// Takes the pending message for the user, such as why a search found nothing. Each message is returned once.
     pub fn take_news(&mut self) -> Option<String> {
         self.news.take()
     }
@@ -95,7 +95,7 @@ impl Playback {
             self.advance_to(end.min(before + STRIDE_US), || false);
             self.settle();
             if is_met(self) {
-                // The last stretch again, event by event.
+                // Replay the last stride event by event, to find the exact time.
                 let latest = self.now();
                 self.leap(before);
                 self.advance_to(before, || true);

@@ -1,4 +1,4 @@
-//! What a change applies to: one of two runs, or both.
+//! Starts and ends the comparison of two runs, and applies changes to one of them or to both.
 
 use super::{Answer, Playback};
 use crate::plan::SEED;
@@ -16,7 +16,7 @@ impl Playback {
         self.set(setting, &value, On::from(side.other()))
     }
 
-    /// Changes a setting, or without one the seed.
+    /// Changes a setting, or the seed if `setting` is `None`.
     pub(super) fn set(&mut self, setting: Option<&'static Setting>, value: &str, on: On) -> Answer {
         let name = setting.map_or(SEED, |setting| setting.name);
         self.problems.remove(name);
@@ -31,8 +31,8 @@ impl Playback {
         answer
     }
 
-    /// Applies a change to the runs that are meant. If one of them restarts, both do, and go back to the same moment.
-    /// If only one side refuses the change, the other has it, with a message.
+    /// Applies a change to the runs that `on` selects. If one of them restarts, both do, and seek back to the current
+    /// time. If only one run refuses the change, the other keeps it, and a message says so.
     pub(super) fn change(
         &mut self,
         on: On,
@@ -72,8 +72,8 @@ impl Playback {
         }
     }
 
-    /// Puts another run beside this one, of that plan or the same. Both are played from the start, so that they are in
-    /// step.
+    /// Opens a second run for comparison, of `plan` or else of the same plan. Both are replayed from the start, so that
+    /// they are in step.
     pub(super) fn compare(&mut self, plan: Option<Plan>) -> Answer {
         let right = self.open_beside(plan.unwrap_or_else(|| self.run().plan().clone()));
         match right {
@@ -100,7 +100,7 @@ impl Playback {
         }
     }
 
-    /// Puts a run beside this one before anything is played, for a link. Later actions apply to both.
+    /// Adds a right run before anything is played, as when a link is opened. Later changes apply to both runs.
     pub fn with_right(mut self, plan: Plan) -> Result<Self, String> {
         self.runs.right = Some(self.open_beside(plan)?);
         self.on = On::Both;

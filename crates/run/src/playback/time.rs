@@ -1,4 +1,4 @@
-//! Moves in time: to a moment, one event back or forward, and the work in spare time that prepares them.
+//! Seeking: to a given time, or one event back or forward, and the idle-time work that speeds it up.
 
 use super::{Answer, Playback, Seek};
 use crate::history::History;
@@ -7,10 +7,10 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::rc::Rc;
 
-/// The furthest moment that the person has reached, with the timeline up to there. What only a scout has played is not
-/// shown, because it would give answers away.
+/// The furthest time that the user has reached, with the timeline up to there. Excludes what only a scout has played,
+/// which would give answers away.
 pub(crate) struct Seen {
-    /// In virtual time.
+    /// The furthest virtual time that the user has reached.
     pub until_us: Micros,
     pub(super) histories: Sides<History>,
     /// The topic and the group that the histories are about.
@@ -18,7 +18,7 @@ pub(crate) struct Seen {
 }
 
 impl Playback {
-    /// Goes to a moment, from the nearest keyframe. Frames play the rest of the way.
+    /// Starts a seek to `to` from the nearest keyframe. The following frames play the rest of the way.
     pub fn go_to(&mut self, to: Micros, play: bool) {
         let to = to.min(self.run().horizon_us());
         if to < self.now() {
@@ -33,7 +33,7 @@ impl Playback {
         });
     }
 
-    /// Goes to the nearest keyframe before a moment, without remembering the moment that is left.
+    /// Jumps to the nearest keyframe before `to`, without recording how far the user had got.
     pub(super) fn leap(&mut self, to: Micros) {
         self.jumps += 1;
         self.run_number += u64::from(to < self.now());
@@ -48,14 +48,14 @@ impl Playback {
         }
     }
 
-    /// Counts the jumps. When it changes, what was in flight says nothing about this moment.
+    /// The number of jumps in time so far. When it changes, whatever was shown in flight is stale.
     pub fn jumps(&self) -> u64 {
         self.jumps
     }
 
-    /// Plays a short way before it returns. Otherwise the page would show the keyframe for a frame.
+    /// Advances the current seek a bounded distance at once. Otherwise the page would show the keyframe for one frame.
     pub(super) fn arrive_soon(&mut self) {
-        /// About 50,000 inputs, which take a few frames' time. Later frames play the rest.
+        /// The number of slices played at once: about 50,000 inputs, or a few frames' time. Later frames play the rest.
         const SLICES: u32 = 200;
         let mut slices = 0..SLICES;
         if let Some(seek) = self.seek
@@ -72,8 +72,8 @@ impl Playback {
         self.begin_clip();
     }
 
-    /// Pauses at a moment that the person has chosen. In a lesson the text follows, and the next open question stops
-    /// the way.
+    /// Pauses at a time that the user has chosen. In a lesson, opens the step at that time, but stops at the first
+    /// unanswered question.
     pub(super) fn scrub(&mut self, mut to: Micros) {
         if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson {
             self.leave_control();
@@ -122,7 +122,7 @@ impl Playback {
         self.arrive_soon();
     }
 
-    /// Goes back to the last moment before the newest events.
+    /// Steps back to the time of the events before the newest ones.
     pub(super) fn step_back(&mut self) -> Answer {
         let last_before = |limit: Micros| {
             let of = |run: &Run| {
@@ -154,7 +154,8 @@ impl Playback {
         self.seen.as_ref().map_or(0, |seen| seen.until_us).max(self.now())
     }
 
-    /// The data of the timeline up to there. While a question is open, it ends at this moment.
+    /// Returns the timeline data of a side, up to the furthest time reached, or only up to now while a question is
+    /// open. `None` if that side has no run.
     pub fn history(&self, side: Side) -> Option<&History> {
         let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.run().selection();
         match self
@@ -194,12 +195,12 @@ impl Playback {
         span::span(branches.fold(self.furthest(), Micros::max), self.planned())
     }
 
-    /// The moment at a place of the timeline, from 0 to 1. The timeline does not grow by going there.
+    /// Converts a position from 0 to 1 on the timeline to a time. Seeking to that time never makes the timeline grow.
     pub(super) fn moment_at(&self, place: f64) -> Micros {
         span::moment_at(place, self.span(), self.planned())
     }
 
-    /// Lets nothing be played ahead, for a picture that has no timeline.
+    /// Disables playing ahead in the background, for a picture that has no timeline.
     pub fn without_scouts(mut self) -> Self {
         self.scouts = false;
         self
@@ -215,18 +216,19 @@ impl Playback {
         self.seek.is_some_and(|seek| self.now() < seek.to)
     }
 
-    /// Whether [`Playback::frame`] has anything to do for a run that stands still.
+    /// Whether [`Playback::frame`] has background work to do while the run is paused.
     pub fn has_spare_work(&self) -> bool {
         let has_work = |run: &Run| run.lacks_events() || (self.scouts && run.has_to_scout(self.span()));
         self.outlook.is_some() || self.later.is_some() || self.runs.iter().any(|(_, run)| has_work(run))
     }
 
-    /// Uses the rest of a frame to prepare jumps. Scouts wait for a pause: a run that plays leaves keyframes itself,
-    /// and its frames have no time to spare on a slow machine. Returns whether the run has got its older events back.
+    /// Uses the rest of a frame to speed up later seeks. Scouts run only during a pause: a playing run leaves keyframes
+    /// itself, and its frames have no time to spare on a slow machine. Returns whether a run has just recovered the
+    /// events that a jump skipped.
     pub(super) fn prepare(&mut self, wall_us: u64, may_go_on: &mut dyn FnMut() -> bool) -> bool {
-        /// A person who is busy changing the run would throw the work away.
+        /// The wall-clock time that scouts wait after the last intent, because another change would discard their work.
         const CALM_US: u64 = 500_000;
-        /// The most slices of a frame.
+        /// The maximum number of slices that scouts play in one frame.
         const SLICES: u32 = 128;
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
         let may_scout = self.scouts && is_calm && !self.is_playing();

@@ -10,12 +10,12 @@ use crate::{Plan, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 
-/// The most changes that can be undone.
+/// The maximum number of changes that can be undone.
 const MAX: usize = 100;
 
-/// The playback before or after a change.
+/// A snapshot of the playback before or after a change, for undo and redo.
 pub(super) struct Version {
-    /// The change, in words.
+    /// A description of the change, for display.
     change: String,
     run: Branch,
     at_us: Micros,
@@ -30,17 +30,17 @@ pub(super) struct Version {
 }
 
 impl Playback {
-    /// The change that would be undone or redone next, in words.
+    /// Returns a description of the change that would be undone or redone next, if any.
     pub fn next_change(&self, way: UndoDirection) -> Option<&str> {
         self.versions[way as usize].last().map(|version| &*version.change)
     }
 
-    /// Makes the changes so far final, because the page has made them, and not the person.
+    /// Clears the undo and redo stacks, for changes that the page has made rather than the user.
     pub fn forget_versions(&mut self) {
         self.versions = Default::default();
     }
 
-    /// Carries out an intent. If it changes the run or answers a question, it can be undone.
+    /// Carries out an intent, and records it for undo if it changes the run or answers a question.
     pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> Answer {
         let Some(change) = self.text_for(&intent) else {
             return self.carry_out(intent);
@@ -65,7 +65,7 @@ impl Playback {
         answer
     }
 
-    /// Lets *Undo* lead to that version.
+    /// Pushes a version onto the undo stack, and clears the redo stack.
     pub(super) fn keep_version(&mut self, before: Version) {
         let [undo, redo] = &mut self.versions;
         if undo.len() == MAX {
@@ -83,7 +83,7 @@ impl Playback {
         })
     }
 
-    /// Takes the changes of the control back for good, on the way to another step.
+    /// Reverts the control's changes and removes them from undo and redo, before another step opens.
     pub(super) fn leave_control(&mut self) {
         self.take_control_back();
         for versions in &mut self.versions {
@@ -126,7 +126,7 @@ impl Playback {
         Answer::Done
     }
 
-    /// Puts these plans on the screen, at their start. Each must have a setup.
+    /// Replaces the runs with those of `plans`, at their start. Panics if a plan cannot be played.
     pub(super) fn load(&mut self, plans: &Sides<Plan>) {
         const PLAYED: &str = "invariant plan-was-played-before";
         self.runs.left.play(plans.left.clone()).expect(PLAYED);
@@ -165,7 +165,7 @@ impl Playback {
         }
     }
 
-    /// `None` for an intent that only looks at the run.
+    /// Returns the description of an intent for undo, or `None` if the intent only looks at the run.
     fn text_for(&self, intent: &Intent) -> Option<String> {
         let words = match intent {
             Intent::Act(command) => return Some(self.run().text_for(command)),

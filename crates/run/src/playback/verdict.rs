@@ -5,7 +5,7 @@ use crate::guess::{Given, Guess};
 use partitura_lesson::Step;
 
 impl Playback {
-    /// Whether the open step's question has got a guess, and its clip has yet to show the answer.
+    /// Whether the user has answered the open step's question, and its clip has yet to show the solution.
     pub fn awaits_verdict(&self) -> bool {
         let is_open = |guess: &Guess| guess.is_watched && guess.solution.is_none();
         self.is_lesson && self.guess().is_some_and(is_open)
@@ -18,7 +18,7 @@ impl Playback {
         (seen * 1000).checked_div(whole).unwrap_or(0)
     }
 
-    /// The title of that step, from 0, unless it would give an answer away.
+    /// Returns the title of the step with that index, or `None` if it would give an answer away.
     pub fn title_of(&self, step: usize) -> Option<&str> {
         let is_secret = !self.is_told(step) || step == self.step && self.awaits_verdict();
         let step = self.run().scenario().steps.get(step).filter(|_| !is_secret)?;

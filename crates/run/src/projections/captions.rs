@@ -6,11 +6,12 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Event;
 use partitura_lesson::Step;
 
-/// Each entry of a step's `shows` gives one caption, at its first event in the step's clip. So the captions do not
-/// depend on the way to a moment, and none of them comes back after a later one.
+/// The captions of a lesson whose events have happened. Each entry of a step's `shows` gives one caption, at its first
+/// matching event in the clip. So the captions do not depend on how the run got to a moment, and none reappears after a
+/// later one.
 #[derive(Debug, Clone, Default)]
 pub struct Captions {
-    /// The index of the step and of the entry, in the order of the events.
+    /// The captions in event order, each with the indices of its step and of its entry in `shows`.
     happened: Vec<((usize, usize), Headline)>,
 }
 
@@ -32,8 +33,8 @@ impl Captions {
         }
     }
 
-    /// The caption of the step with that index at `now`. A caption stays for at least `min_us` of virtual time, so
-    /// events of one instant are told in turn.
+    /// Returns the caption of the step with that index at `now`. A caption stays for at least `min_us` of virtual time,
+    /// so simultaneous events are shown one after the other.
     pub fn at(&self, step: usize, now: Micros, min_us: Micros) -> Option<&Headline> {
         let own = self.happened.iter().filter(|((other, _), _)| *other == step);
         let timed = own.scan(0, |free_us, (_, caption)| {

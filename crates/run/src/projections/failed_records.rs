@@ -1,6 +1,6 @@
-//! What is counted of failed records during a run.
+//! Counts the records whose processing failed during a run.
 //!
-//! It is taken from the trace as it grows, and bounded.
+//! The counts are taken from the trace as it grows, and their memory is bounded.
 
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
@@ -8,7 +8,7 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
 use std::collections::VecDeque;
 
-/// What has happened to the records of a topic.
+/// The counts of processing outcomes for the records of one topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct FailureCounts {
     /// Failed attempts. A record counts once for each attempt.
@@ -34,25 +34,26 @@ pub struct BlockingRecord {
     pub partition: PartitionId,
     /// The record's offset in that partition.
     pub offset: Offset,
-    /// What the record is about. This is its key, unless keys are salted or left out.
+    /// The subject of the record: its key, unless keys are salted or left out.
     pub subject: KeyId,
-    /// Number within the subject, from 1.
+    /// The record's sequence number within its subject, from 1.
     pub sequence: u32,
-    /// The first failure.
+    /// The time of the first failure.
     pub since_us: Micros,
-    /// The last failure.
+    /// The time of the last failure.
     pub tried_us: Micros,
     /// Failed attempts so far, from 1.
     pub attempts: u32,
     /// The cause of the last failure.
     pub why: FailureWhy,
-    /// The consumer.
+    /// The consumer that is blocked.
     pub node: NodeId,
-    /// The partition is paused until then; `None` if the application waits without polling.
+    /// The time until which the partition is paused; `None` if the application waits without polling.
     pub paused_until_us: Option<Micros>,
 }
 
-/// The last time that something was blocked. Records sent before its end and processed after it have waited.
+/// The last period during which a consumer or partition was blocked. Records sent before its end and processed after it
+/// were delayed.
 #[derive(Debug, Clone, Copy)]
 struct Ended {
     from_us: Micros,
@@ -62,29 +63,30 @@ struct Ended {
 /// A failed record that the application has skipped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PassedOver {
-    /// The partition that still holds it.
+    /// The partition that still holds the record.
     pub partition: PartitionId,
     /// The record's offset in that partition.
     pub offset: Offset,
-    /// What the record is about. This is its key, unless keys are salted or left out.
+    /// The subject of the record: its key, unless keys are salted or left out.
     pub subject: KeyId,
-    /// Number within the subject, from 1.
+    /// The record's sequence number within its subject, from 1.
     pub sequence: u32,
-    /// When it was skipped, in virtual time.
+    /// The virtual time at which the record was skipped.
     pub at_us: Micros,
 }
 
 /// The failures of one group: counts for each topic, the records that block, and the last skipped ones.
 #[derive(Debug, Clone, Default)]
 pub struct FailedRecords {
-    /// By the number of the topic.
+    /// The counts of each topic, indexed by topic id.
     ways: Vec<FailureCounts>,
-    /// The next record of these partitions is not due before then.
+    /// For each paused partition, the time at which its next record is due.
     pauses: ShortMap<PartitionId, Micros>,
     stands: Vec<BlockingRecord>,
-    /// The last record of each partition that was sent on after a failure. It blocks again if its copy fails.
+    /// The last record of each partition that was forwarded after a failure. It blocks again if its retry record or
+    /// dead letter cannot be written.
     leaving: ShortMap<PartitionId, BlockingRecord>,
-    /// By consumer, and by partition if only that was blocked.
+    /// The last blocked period of each consumer, keyed also by partition if only that partition was blocked.
     ended: ShortMap<(NodeId, Option<PartitionId>), Ended>,
     skipped: VecDeque<PassedOver>,
     waited: u64,
@@ -92,7 +94,7 @@ pub struct FailedRecords {
 }
 
 impl FailedRecords {
-    /// Most skipped records that are kept.
+    /// The maximum number of skipped records that are kept.
     pub const SKIPPED: usize = 20;
 
     /// The counts of a topic. All are 0 if the group has not read it.
@@ -110,22 +112,22 @@ impl FailedRecords {
         &self.stands
     }
 
-    /// The oldest first.
+    /// The most recently skipped records, the oldest first.
     pub fn skipped(&self) -> impl DoubleEndedIterator<Item = &PassedOver> {
         self.skipped.iter()
     }
 
-    /// Records of the main topic that were processed later because a failed one was before them.
+    /// The number of records of the main topic that were delayed by a failed record before them.
     pub fn waited(&self) -> u64 {
         self.waited
     }
 
-    /// The longest delay of one of them.
+    /// The longest delay of a record behind a failed one.
     pub fn longest_wait_us(&self) -> Micros {
         self.longest_wait_us
     }
 
-    /// `topic` is the main one.
+    /// Updates the counts with an event. `topic` is the group's main topic, as opposed to its retry topics.
     #[inline(never)]
     pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
         match event.fact {
@@ -216,7 +218,7 @@ impl FailedRecords {
         &mut self.ways[index]
     }
 
-    /// A record has failed. Until it is processed, sent on or skipped, it blocks the records behind it.
+    /// Records a failed attempt. Until the record is processed, forwarded or skipped, it blocks the records behind it.
     fn stand(&mut self, event: &Event) {
         let Fact::AttemptFailed {
             partition,
@@ -250,7 +252,7 @@ impl FailedRecords {
         });
     }
 
-    /// The copy of a record was given up, so the record blocks its partition again.
+    /// Handles a retry record or dead letter that could not be written: the original record blocks its partition again.
     fn comes_back(&mut self, partition: PartitionId, offset: Offset, to: Destination) {
         let stood = self.leaving.remove(&partition).filter(|stood| stood.offset == offset);
         let ways = self.at(partition);
@@ -267,7 +269,8 @@ impl FailedRecords {
         }
     }
 
-    /// The application is done with that record. Returns it, if it has blocked the partition.
+    /// Notes that the application is done with the record at `offset`. Returns the record that was blocking the
+    /// partition, if any.
     fn moves_past(&mut self, partition: PartitionId, offset: Offset, event: &Event) -> Option<BlockingRecord> {
         let here = |stands: &BlockingRecord| (stands.partition, stands.node) == (partition, event.node);
         let index = self.stands.iter().position(|s| here(s) && s.offset <= offset)?;

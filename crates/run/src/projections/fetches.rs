@@ -1,4 +1,5 @@
-//! The records that a real client has fetched. They stand for those that a simulated consumer has processed.
+//! The records that a real client has fetched. They count as the equivalent of those that a simulated consumer has
+//! processed.
 
 use super::traffic::RecordId;
 use partitura_engine::base::{GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
@@ -6,27 +7,28 @@ use partitura_engine::sim::{RealMember, World};
 use partitura_engine::trace::{Event, Fact};
 use std::ops::Range;
 
-/// What one member of a group has got of one partition at a time.
+/// A range of records of one partition that a real member of a group has received.
 pub(super) struct Fetch {
     /// The index of the group in the setup.
     pub(super) group: usize,
-    /// The consumer that stands for the member.
+    /// The consumer node that represents the member.
     pub(super) consumer: NodeId,
     pub(super) partition: PartitionId,
     pub(super) offsets: Range<Offset>,
 }
 
-/// Finds the group that has got a record.
+/// Attributes the fetches of real clients to groups.
 ///
-/// A fetch names no group. If one `client.id` has a partition in several groups, their commits stand for their fetches.
+/// A fetch request names no group. If one `client.id` owns a partition in several groups, their offset commits are
+/// counted instead of their fetches.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetches {
-    /// By group and partition that a real member has: the end of the records that are counted.
+    /// The offset up to which records are counted, for each group and partition that a real member owns.
     counted_to: ShortMap<(GroupId, PartitionId), Offset>,
 }
 
 impl Fetches {
-    /// Returns the records that a real member has got, if the event shows any.
+    /// Returns the records that a real group member has received, if the event shows any.
     pub(super) fn absorb(&mut self, event: &Event, world: &World) -> Option<Fetch> {
         let (Fact::FetchedExternally { partition, .. } | Fact::OffsetCommitted { partition, .. }) = event.fact else {
             return None;
@@ -58,7 +60,8 @@ impl Fetches {
         })
     }
 
-    /// Returns how far it had counted before. A new entry makes it forget the partitions that have no owner any more.
+    /// Records that the member's group is counted up to `end`, and returns the previous offset. On a new entry, also
+    /// drops the partitions that no longer have an owner.
     fn count_to(&mut self, end: Offset, of: &RealMember, partition: PartitionId, all: &[RealMember]) -> Option<Offset> {
         let before = self.counted_to.insert((of.at_coordinator.id().clone(), partition), end);
         if before.is_none() {
@@ -72,7 +75,7 @@ impl Fetches {
 }
 
 impl Fetch {
-    /// The fetch's records, each with its offset and the moment of its sending.
+    /// Returns the fetched records, each with its offset and the time at which it was sent.
     pub(super) fn records<'w>(&self, world: &'w World) -> impl Iterator<Item = (Offset, RecordId, Micros)> + use<'w> {
         let (offsets, leader) = (self.offsets.clone(), world.authoritative_image().leader(self.partition));
         let replica = leader.and_then(|leader| world.replica_at(leader, self.partition));

@@ -3,10 +3,12 @@
 use super::traffic::RecordId;
 use partitura_engine::base::grown;
 
-/// The most switches that are kept for each subject. Only producers that disagree about the key have more.
+/// The maximum number of switches between keyed and keyless that are kept per subject. Only producers that disagree
+/// about the key cause more.
 const MAX_SWITCHES: usize = 32;
 
-/// The records without a key, as the points at which the records of a subject have lost or got their key.
+/// The set of records sent without a key, stored as the sequence numbers at which each subject switches between keyed
+/// and keyless.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct KeylessRecords {
     /// By the index of the subject: the number of the first record after each switch, ascending. A subject begins

@@ -8,17 +8,17 @@ use partitura_engine::trace::{Event, Fact, MarkKind};
 /// After this time without an event of the same kind, the next event starts a new condition.
 const QUIET_US: Micros = 5_000_000;
 
-/// The conditions that last at the moment.
+/// Tracks which lasting conditions, such as throttling, are in progress.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LastingConditions {
-    /// The end of each condition, by kind.
+    /// The time at which each kind of condition expires unless another event extends it.
     until: [Option<Micros>; 4],
     /// Producers with at least one acknowledgement. Before that, `send()` blocks only because there is no metadata yet.
     known: Vec<NodeId>,
 }
 
 impl LastingConditions {
-    /// Returns the mark of the event if the event starts a condition.
+    /// Returns the kind and the label of a timeline mark if the event starts a new condition.
     pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
         let (kind, lasts_us, mark) = match event.fact {
             Fact::BatchAcknowledged { .. } => {

@@ -6,7 +6,7 @@ use partitura_engine::base::TopicId;
 use partitura_engine::trace::{CommandFact, Event, Fact, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
 
-/// The last milestones of a run.
+/// The most recent important events (milestones) of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Milestones {
     last: VecDeque<Event>,
@@ -21,7 +21,7 @@ impl Milestones {
         self.last.iter().rev()
     }
 
-    /// Keeps the event if it is a milestone. Milestones of partitions count for `topic` only.
+    /// Keeps the event if it is a milestone. If `topic` is given, events on the partitions of other topics are ignored.
     pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
         if !event.fact.is_milestone() || !is_of_rows(&event.fact, topic) {
             return;
@@ -33,8 +33,9 @@ impl Milestones {
     }
 }
 
-/// Returns whether the fact concerns a partition of `topic`, or no partition at all. The fifty partitions of
-/// `__consumer_offsets` would displace everything else. Loading a coordinator counts if it has groups.
+/// Returns whether the fact concerns a partition of `topic`, or no partition at all. Without this filter, the fifty
+/// partitions of `__consumer_offsets` would displace everything else. A coordinator load counts only if it loaded
+/// groups.
 fn is_of_rows(fact: &Fact, topic: Option<TopicId>) -> bool {
     match fact {
         Fact::CoordinatorLoaded { groups, .. } => *groups > 0,

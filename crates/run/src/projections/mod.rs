@@ -1,4 +1,4 @@
-//! What is kept of a run for the timeline, the panel and the views.
+//! Projections: state derived from a run's events, for the timeline, the panel and the views.
 
 pub mod captions;
 pub mod clients;
@@ -47,21 +47,22 @@ use system::SystemTraffic;
 use traffic::Traffic;
 use watch::SymptomWatch;
 
-/// A broker has stopped being the leader of a partition.
+/// The loss of a partition's leadership by a broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LeaderChange {
     /// The old leader.
     pub from: BrokerId,
-    /// When the controller chose the new leader. While there is none: when it gave up the old one.
+    /// The time at which the controller chose the new leader, or removed the old one if there is no new leader yet.
     pub at_us: Micros,
 }
 
-/// Everything in it is bounded.
+/// The state that is derived from a run's events for the timeline, the panel and the views. All of it has a bounded
+/// size.
 #[derive(Debug, Clone, Default)]
 pub struct Projections {
     /// Throughput, lag and marks, for the timeline.
     pub history: History,
-    /// What the shown group has processed, for the panel *Read*.
+    /// The records that the shown group has processed, for the panel *Read*.
     pub reading: ProcessedRecords,
     /// The last important events, for the panel *Events*.
     pub milestones: Milestones,
@@ -75,7 +76,7 @@ pub struct Projections {
     pub round_trips: RoundTrips,
     /// The last requests to the service, for the views *Outbox* and *Schemas*.
     pub requests: Requests,
-    /// What came of the last messages of RabbitMQ, SQS and Pulsar, for the view *Other brokers*.
+    /// The outcomes of the last messages of RabbitMQ, SQS and Pulsar, for the view *Other brokers*.
     pub other_brokers: OtherBrokerHistories,
     /// What the stream applications did with their last records, for the views *Windows* and *Join*.
     pub streams: StreamActivity,
@@ -85,9 +86,9 @@ pub struct Projections {
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
-    /// What the symptoms need to know of the past, for all topics and groups.
+    /// The history that symptom detection needs, for all topics and groups.
     pub watch: SymptomWatch,
-    /// The last batch of the shown topic that its leader had already.
+    /// The last batch of the shown topic that its leader dropped as a duplicate.
     pub dropped_duplicate: Option<DroppedDuplicate>,
     /// The captions of the lesson.
     pub captions: Captions,
@@ -109,14 +110,14 @@ pub struct Projections {
     topic: Option<partitura_engine::base::TopicId>,
 }
 
-/// A retried batch that an idempotent producer had stored before.
+/// A batch that an idempotent producer retried, and that the leader dropped as a duplicate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DroppedDuplicate {
-    /// When the leader dropped it.
+    /// The time at which the leader dropped the duplicate.
     pub at_us: Micros,
-    /// The index of its partition.
+    /// The index of the batch's partition.
     pub partition: u16,
-    /// The offset at which the log has its first record.
+    /// The base offset of the original batch in the log.
     pub offset: Offset,
 }
 
@@ -126,20 +127,20 @@ impl Projections {
         self.lag.total()
     }
 
-    /// The last event worth a line.
+    /// The headline of the last notable event, if any.
     pub fn headline(&self) -> Option<&Headline> {
         self.headline.as_ref()
     }
 
-    /// Processes the events since the last call. `yours` says whether the person caused them, `steps` are those
-    /// of the lesson, and `story` which records the lesson points at.
+    /// Processes the events since the last call. `yours` says whether the user caused them, `steps` are the lesson's
+    /// steps, and `story` lists the records that the lesson points at.
     pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], story: &[RecordName]) {
         let topic = world.topic_id();
         let words = Words {
             names: world.world().names(),
             topic,
         };
-        // A topic that is created during the run is shown from then on, and so is one that is created again.
+        // The shown topic can change when a topic is created or re-created during the run, so reset its projections.
         if self.topic.is_some() && topic != self.topic {
             *self = Self {
                 absorbed: self.absorbed,
@@ -157,7 +158,7 @@ impl Projections {
             };
         }
         self.topic = topic;
-        // The same holds for a group.
+        // The shown group can change during the run, too.
         if self.group != world.group().consumer.group {
             self.group = world.group().consumer.group.clone();
             (self.reading, self.retries) = Default::default();
@@ -181,7 +182,7 @@ impl Projections {
             }
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
-            // About three in ten events are messages, which no other book counts.
+            // About three in ten events are messages, which the remaining projections ignore.
             let is_message = matches!(event.fact, Fact::Sent(_));
             if !is_message {
                 self.absorb_of_all(event, world.world());
@@ -240,7 +241,7 @@ impl Projections {
         self.absorbed = world.trace().count();
     }
 
-    /// Feeds the books that are about all topics.
+    /// Updates the projections that cover all topics.
     #[inline(never)]
     fn absorb_of_all(&mut self, event: &Event, world: &World) {
         self.requests.absorb(event, world);
@@ -255,7 +256,7 @@ impl Projections {
         }
     }
 
-    /// Feeds the books of the shown topic and group.
+    /// Updates the projections of the shown topic and group.
     #[inline(never)]
     fn absorb_of_shown(&mut self, event: &Event, world: Focus, group: Option<KeyId>) {
         let topic = self.topic;
@@ -289,7 +290,8 @@ impl Projections {
         }
     }
 
-    /// Counts what a real client has fetched. Returns `false` if it names a partition that does not exist.
+    /// Counts the records that a real client has fetched. Returns `false` if the event is a real client's, and names a
+    /// partition that does not exist.
     fn absorb_real(&mut self, event: &Event, world: Focus) -> bool {
         if let Some(fetch) = self.fetches.absorb(event, world.world()) {
             self.system.fetched(event, &fetch, world.world());
@@ -320,7 +322,7 @@ impl Projections {
         self.leader_changes.extend(change);
     }
 
-    /// Reports the return of a fenced broker. At the start of a run, that is no news.
+    /// Adds a timeline marker when a fenced broker returns. The first unfencing at the start of a run gets none.
     fn back(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
         if let Some(index) = self.fenced.iter().position(|fenced| *fenced == broker) {
             self.fenced.swap_remove(index);

@@ -1,47 +1,47 @@
-//! What came of the last messages of RabbitMQ, SQS and Pulsar. A queue itself forgets them.
+//! Records what happened to the most recent messages in RabbitMQ, SQS and Pulsar, because a queue itself forgets them.
 
 use super::traffic::RecordId;
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::VecDeque;
 
-/// The most entries of each list.
+/// The maximum length of each list in a broker's history.
 const KEPT: usize = 64;
 
 /// A message that a consumer has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ProcessedMessage {
-    /// The message's subject and its number.
+    /// The message's subject and sequence number.
     pub id: RecordId,
-    /// The place of the consumer, from 0.
+    /// The zero-based index of the consumer that processed the message.
     pub place: usize,
-    /// When the consumer was done.
+    /// When the consumer finished processing the message.
     pub at_us: Micros,
 }
 
-/// The past of one broker. Each list has the newest entry first.
+/// The recent history of RabbitMQ, SQS or Pulsar. Each list has the newest entry first.
 #[derive(Debug, Clone, Default)]
 pub struct OtherBrokerHistory {
-    /// A message that was processed twice is here twice.
+    /// The processed messages, including duplicates.
     pub processed: VecDeque<ProcessedMessage>,
-    /// Dead letters.
+    /// The dead-lettered messages.
     pub dead: VecDeque<RecordId>,
-    /// Messages that it did not take, each with that moment.
+    /// The messages that the broker did not accept, each with the time of the drop.
     pub dropped: VecDeque<(RecordId, Micros)>,
-    /// When a broker of Pulsar has last died.
+    /// When a Pulsar broker last crashed.
     pub crashed_us: Option<Micros>,
-    /// When another one has last taken the topic.
+    /// When another Pulsar broker last took over the topic.
     pub taken_over_us: Option<Micros>,
-    /// How often that has happened.
+    /// The number of times that another Pulsar broker has taken over the topic.
     pub takeovers: u32,
 }
 
-/// The past of all three.
+/// The recent histories of RabbitMQ, SQS and Pulsar.
 #[derive(Debug, Clone, Default)]
 pub struct OtherBrokerHistories([OtherBrokerHistory; 3]);
 
 impl OtherBrokerHistories {
-    /// `None` for a system that is no message broker.
+    /// Returns the history of `product`, or `None` if that system is not a message broker.
     pub fn of(&self, product: System) -> Option<&OtherBrokerHistory> {
         Some(&self.0[place_of(product)?])
     }

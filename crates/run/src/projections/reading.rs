@@ -9,6 +9,7 @@ use std::collections::VecDeque;
 
 /// A processed record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ReadRecord {
     /// The `RecordProcessed` event.
     pub event: EventId,
@@ -16,11 +17,9 @@ pub struct ReadRecord {
     pub at_us: Micros,
     /// The consumer that processed the record.
     pub consumer: NodeId,
-    /// The record's partition.
     pub partition: u16,
     /// The record's offset in its partition.
     pub offset: Offset,
-    /// The record's subject.
     pub subject: KeyId,
     /// The record's sequence number within its subject.
     pub sequence: u32,
@@ -34,7 +33,7 @@ pub struct ProcessedRecords {
     last: VecDeque<ReadRecord>,
     /// The last records of each of the first `SUBJECTS` subjects.
     about: Vec<VecDeque<ReadRecord>>,
-    /// The highest sequence number of each subject. No longer than the run's dictionary.
+    /// The highest sequence number processed for each subject. The size of the run's dictionary bounds the length.
     highest: Vec<u32>,
     processed: u64,
     late: u64,
@@ -67,7 +66,8 @@ impl ProcessedRecords {
         self.late
     }
 
-    /// Updates the list if the event is a `RecordProcessed`. Returns whether that record is late.
+    /// Adds the record of a `RecordProcessed` event. Returns whether a later record about the same subject was
+    /// processed before it.
     pub fn absorb(&mut self, event: &Event) -> bool {
         let Fact::RecordProcessed {
             partition,

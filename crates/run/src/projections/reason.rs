@@ -1,4 +1,5 @@
-//! Why a group rebalanced, in a few words for the label of its band. The panel shows all causes.
+//! Finds out why a group rebalanced, as a short label for the band that shows the rebalance. The panel shows the full
+//! chain of causes.
 
 use crate::why::node;
 use partitura_engine::base::{EventId, NodeId};
@@ -6,7 +7,7 @@ use partitura_engine::trace::{EpochWhy, Event, Fact, GroupStateName, Trace};
 use partitura_engine::wire::Api;
 use std::collections::VecDeque;
 
-/// A node, and the words before and after its name.
+/// The reason for a rebalance: an optional node, with the text before and after its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reason(&'static str, Option<NodeId>, &'static str);
 
@@ -16,13 +17,13 @@ pub struct Reasons {
     kept: VecDeque<(EventId, Reason)>,
 }
 
-/// More than the rebalances of all groups that the engine keeps.
+/// The maximum number of reasons kept. It exceeds the number of rebalances that the engine keeps for all groups.
 const KEPT: usize = 1_024;
-/// Most causes that are searched for the trigger, which is near.
+/// The maximum number of events searched back along the chain of causes for the trigger of a rebalance.
 const NEAR: usize = 24;
 
 impl Reasons {
-    /// Keeps the reason when a rebalance begins.
+    /// Stores the reason for a rebalance if the event starts one.
     pub fn absorb(&mut self, event: &Event, trace: &Trace) {
         use GroupStateName::{Dead, Empty, Stable};
         let Fact::GroupState { state, .. } = event.fact else {
@@ -37,7 +38,8 @@ impl Reasons {
         }
     }
 
-    /// The reason, given the event that led to the rebalance: `consumer 4 joined`, `consumer 2 timed out`.
+    /// Returns the reason for the rebalance that event `id` caused, such as `consumer 4 joined` or
+    /// `consumer 2 timed out`.
     pub fn words(&self, id: EventId) -> String {
         let found = self.kept.iter().find(|(of, _)| *of == id);
         let Some((_, Reason(before, who, after))) = found else {

@@ -1,5 +1,5 @@
-//! What has become of the service's last requests, and what the schema registry has answered. For the views *Outbox*
-//! and *Schemas*.
+//! Tracks the outcome of the service's most recent requests, and the responses of the schema registry, for the views
+//! *Outbox* and *Schemas*.
 
 use super::traffic::RecordId;
 use partitura_engine::base::{Micros, grown};
@@ -9,50 +9,50 @@ use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::Schema;
 use std::collections::VecDeque;
 
-/// A request to the service.
+/// A request to the simulated service, with the progress of its database row and its Kafka event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Request {
-    /// The subject and the number of its row and of its event.
+    /// The subject and sequence number shared by the request's row and event.
     pub id: RecordId,
-    /// When the service took it.
+    /// When the service accepted the request.
     pub taken_us: Micros,
-    /// Whether the database has committed its row.
+    /// Whether the database has committed the request's row.
     pub has_row: bool,
-    /// Whether the service was killed after its first write.
+    /// Whether the service was killed after the first of the request's two writes.
     pub was_killed: bool,
-    /// Whether the serializer has thrown, so that its event was not sent.
+    /// Whether the serializer threw an exception, so that the request's event was not sent.
     pub is_unsent: bool,
-    /// How often Kafka Connect has read its event from the database's log.
+    /// The number of times that Kafka Connect has read the request's event from the database log.
     pub captures: u32,
-    /// By group.
+    /// The number of times that each group has processed the request's event, by group index.
     processed: Vec<u32>,
 }
 
 impl Request {
-    /// How often the group with that index has processed its event.
+    /// Returns how many times the group with index `group` has processed the request's event.
     pub fn processed_by(&self, group: usize) -> u32 {
         self.processed.get(group).copied().unwrap_or(0)
     }
 }
 
-/// The last requests, and the registry's answers.
+/// The service's most recent requests, and the responses of the schema registry.
 #[derive(Debug, Clone, Default)]
 pub struct Requests {
     last: VecDeque<Request>,
-    /// The schemas that the registry has stored. The place of each, from 1, is its id. They outlast a crash.
+    /// The schemas that the registry has stored. The id of a schema is its index plus 1. They survive a crash.
     pub versions: Vec<Schema>,
-    /// Whether the registry has refused the schema that the service has now.
+    /// Whether the registry has rejected the service's current schema.
     pub is_refused: bool,
-    /// When the registry has last stored or refused a schema.
+    /// When the registry last stored or rejected a schema.
     pub judged_us: Option<Micros>,
-    /// When a consumer has last asked the registry, and for which id.
+    /// The time and the schema id of the last lookup by a consumer in the registry.
     pub asked: Option<(Micros, u8)>,
-    /// When Kafka Connect has last read an event.
+    /// When Kafka Connect last read an event from the database log.
     pub captured_us: Option<Micros>,
 }
 
 impl Requests {
-    /// The requests that are kept.
+    /// The maximum number of requests kept.
     pub const KEPT: usize = 256;
 
     /// The last requests, the oldest first.
@@ -66,8 +66,8 @@ impl Requests {
         Some(world.on_topic(setup.find_topic(&setup.systems.service_topic)?))
     }
 
-    /// The records at the end of each partition of that topic. They include the events of the last requests, unless
-    /// Kafka Connect has repeated hundreds of others since.
+    /// Returns the most recent records of each partition of `topic`. They include the events of the most recent
+    /// requests, unless Kafka Connect has since written hundreds of duplicates.
     pub fn last_events(topic: Focus<'_>) -> impl Iterator<Item = &Record> {
         topic.longest_logs().flat_map(|replica| {
             let from = replica.log().end().saturating_sub(2 * Self::KEPT as u64);
@@ -96,7 +96,7 @@ impl Requests {
                     self.change((subject, sequence), |own| *grown(&mut own.processed, group) += 1);
                 }
             }
-            // The serializer gives up all events that wait for an id. They are those of the newest requests.
+            // The serializer fails all events that wait for a schema id. These belong to the newest requests.
             Fact::SerializationFailed { records, .. } => {
                 let newest = self.last.iter_mut().rev().take(records as usize);
                 newest.for_each(|request| request.is_unsent = true);

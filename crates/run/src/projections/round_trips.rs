@@ -1,4 +1,4 @@
-//! How far apart the brokers are, and how long writes have waited for them, for the picture *Regions*.
+//! Tracks the network delay between brokers and the latency of recent writes, for the picture *Regions*.
 
 use super::traffic::RecordId;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, ShortMap, TopicId};
@@ -9,24 +9,25 @@ use std::collections::VecDeque;
 /// The first record of an acknowledged batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AcknowledgedWrite {
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
     /// The time from `send()` to the acknowledgement.
     pub waited_us: Micros,
 }
 
-/// The list stays empty in a run without racks.
+/// The added delays between brokers, the recent write latencies, and the times of replication. Empty in a run without
+/// racks.
 #[derive(Debug, Clone, Default)]
 pub struct RoundTrips {
-    /// The two ends of each `impair`, and its delay. The latest is last.
+    /// The two sets of nodes of each `impair` action, and the delay between them, oldest first.
     delays: Vec<([NodeSet; 2], Micros)>,
-    /// By partition, the oldest first.
+    /// The most recent acknowledged writes of each partition, oldest first.
     writes: ShortMap<u16, VecDeque<AcknowledgedWrite>>,
     copied_us: ShortMap<(u16, BrokerId), Micros>,
 }
 
 impl RoundTrips {
-    /// The writes that are kept of each partition.
+    /// The maximum number of writes kept for each partition.
     pub const KEPT: usize = 4;
 
     /// The delay that `impair` has added between two brokers, one way.
@@ -43,7 +44,7 @@ impl RoundTrips {
         self.writes.get(&partition).into_iter().flatten()
     }
 
-    /// When that follower last appended records of the partition.
+    /// Returns when `follower` last appended records to the partition, or `None` if it never has.
     pub fn copied_us(&self, partition: u16, follower: BrokerId) -> Option<Micros> {
         self.copied_us.get(&(partition, follower)).copied()
     }

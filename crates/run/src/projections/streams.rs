@@ -10,32 +10,32 @@ use std::collections::VecDeque;
 /// What an application did with a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StreamOutcome {
-    /// The application has counted the record, written it again, or stored it as a row.
+    /// The application has counted the record, forwarded it, or stored it as a table row.
     Taken,
     /// The application has dropped the record, because its window was closed.
     Late,
     /// The application has dropped the record, because it has no key or no value.
     Incomplete,
-    /// A join has found its row.
+    /// The join found a table row for the record.
     Joined,
-    /// A join has not found its row.
+    /// The join found no table row for the record.
     Unjoined,
 }
 
 /// A record that a stream application has processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct StreamRecord {
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
-    /// The partition that it was read from.
+    /// The partition that the record was read from.
     pub partition: PartitionId,
-    /// The record's offset there.
+    /// The record's offset in `partition`.
     pub offset: Offset,
-    /// When it was sent to that partition.
+    /// When the record was sent to `partition`.
     pub sent_us: Micros,
-    /// When it was processed.
+    /// When the record was processed.
     pub at_us: Micros,
-    /// What came of it.
     pub outcome: StreamOutcome,
 }
 
@@ -43,20 +43,20 @@ pub struct StreamRecord {
 #[derive(Debug, Clone, Default)]
 struct LastRecords {
     processed: VecDeque<StreamRecord>,
-    /// The late records are rare, and stay in view for longer than the others.
+    /// The records dropped as late. They are rare, so a separate list keeps them visible for longer.
     late: VecDeque<StreamRecord>,
 }
 
-/// The recent past of all stream applications. Groups are given by their index in the setup.
+/// The recent history of all stream applications. A group is identified by its index in the setup.
 #[derive(Debug, Clone, Default)]
 pub struct StreamActivity {
     groups: Vec<LastRecords>,
 }
 
 impl StreamActivity {
-    /// The most processed records that are kept of a group.
+    /// The maximum number of processed records kept for each group.
     pub const MAX_PROCESSED: usize = 256;
-    /// The most late records that are kept of a group.
+    /// The maximum number of late records kept for each group.
     pub const MAX_LATE: usize = 32;
 
     /// The last records that the group has processed, of all its topics, the oldest first.
@@ -107,7 +107,7 @@ impl StreamActivity {
         }
     }
 
-    /// `None` for a node that runs no stream application.
+    /// Returns the recent records of the stream application that `node` runs, or `None` if it runs none.
     fn of(&mut self, node: NodeId, world: &World) -> Option<&mut LastRecords> {
         let group = world.application_of(node)?;
         let operation = world.setup().groups.get(group)?.application.stream.operation;
@@ -116,7 +116,7 @@ impl StreamActivity {
 }
 
 impl LastRecords {
-    /// The outcomes of a batch follow its records. So the newest record with that id is meant.
+    /// Sets the outcome of the newest record with this id. The outcomes of a batch are reported after its records.
     fn settle(&mut self, id: RecordId, outcome: StreamOutcome) {
         let Some(record) = self.processed.iter_mut().rfind(|record| record.id == id) else {
             return;

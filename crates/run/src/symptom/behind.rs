@@ -1,4 +1,4 @@
-//! Whether a design falls behind: any group of the whole system, and not only the one that is shown.
+//! Decides whether a design falls behind in any group of the system, not only the shown one.
 
 use super::bottleneck::BROKER_LIMIT_PERMILLE;
 use super::{Bottleneck, BottleneckCause};
@@ -7,7 +7,8 @@ use crate::projections::watch::LagTrend;
 use partitura_engine::sim::Focus;
 
 impl Run {
-    /// The bottleneck of a lag that grows now, or of brokers at their limit. The shown group comes first.
+    /// Returns the bottleneck behind a growing lag or behind brokers at their limit, or `None` if there is neither. The
+    /// shown group is checked first.
     pub fn bottleneck(&self) -> Option<Bottleneck> {
         let (shown, watch) = (self.focus(), &self.projections().watch);
         let grows = |focus: &Focus| {
@@ -40,7 +41,8 @@ impl Run {
 }
 
 impl Bottleneck {
-    /// `This design falls behind: …`, without a full stop. Among several groups with consumers, it names the place.
+    /// Returns `This design falls behind: …` without a full stop. If several groups have consumers, the sentence names
+    /// the lagging group.
     pub fn headline(&self, run: &Run) -> String {
         let setup = run.world().setup();
         let has_several = setup.groups.iter().filter(|group| group.consumers > 0).count() > 1;

@@ -7,10 +7,10 @@ use partitura_engine::sim::{CutView, ProcessState};
 use partitura_engine::wire::Acks;
 use partitura_format::counted;
 
-/// A loss is a fault for this time after the event that caused it. Then the run can be well again.
+/// How long lost records count as a fault after the failure that caused the loss. After that, they are only a warning.
 const LOSS_IS_NEW_US: Micros = 15_000_000;
 
-/// `waiting` is the number of records that are stuck in the producers.
+/// Adds the symptoms of the cluster to `list`. `waiting` is the number of records stuck in the producers.
 pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Symptom>) {
     let view = observed.view;
     list.extend(cluster_down(view, waiting));
@@ -39,7 +39,7 @@ pub fn is_cut_off(view: &ClusterView, id: BrokerId) -> bool {
     view.cuts.iter().any(|cut| smaller_side(view, cut).contains(id.into()))
 }
 
-/// The side of a cut with fewer brokers; the senders if both have as many.
+/// Returns the side of a network cut with fewer brokers, or the sending side on a tie.
 fn smaller_side(view: &ClusterView, cut: &CutView) -> NodeSet {
     let count = |set: NodeSet| view.brokers.iter().filter(|b| set.contains(b.id.into())).count();
     if count(cut.to) < count(cut.from) {
@@ -76,11 +76,11 @@ fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Symptom> {
 fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Symptom> {
     let is_registered = || observed.world.authoritative_image().brokers.contains_key(&broker.id);
     let (kind, severity, state) = match process_symptom(broker.process) {
-        // It has been taken out of the cluster.
+        // The broker has been removed from the cluster.
         Some((Severity::Warning, _)) if broker.process == ProcessState::Removed || !is_registered() => return None,
         Some((severity, state)) => (SymptomKind::BrokerDown, severity, state),
         None if is_cut_off(observed.view, broker.id) => (SymptomKind::BrokerCutOff, Severity::Fault, "is cut off"),
-        // Every broker begins as a fenced one.
+        // Every broker starts out fenced.
         None if !broker.unfenced && observed.watch().has_served(broker.id) => {
             (SymptomKind::BrokerFenced, Severity::Warning, "is fenced")
         }
@@ -143,7 +143,7 @@ fn of_network(observed: &Observed, list: &mut Vec<Symptom>) {
 }
 
 fn lost_records(observed: &Observed) -> Option<Symptom> {
-    // The ledger reads the logs, and a run without a failure has lost nothing.
+    // Computing the ledger means reading the logs. Skip it if nothing has failed, since then nothing is lost.
     let failed_us = observed.watch().last_failure_us()?;
     let ledger = observed.world.ledger_by_partition();
     let lost: u64 = ledger.iter().map(|metrics| metrics.outcomes.lost).sum();

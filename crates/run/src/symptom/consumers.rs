@@ -9,13 +9,14 @@ use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::{GroupHistory, SpanEnd};
 use tiny_sort::stable::sort;
 
-/// A partition that moves to another consumer has no owner for less than this.
+/// The longest normal time for which a partition has no owner while it moves to another consumer.
 const HANDOVER_US: Micros = 500_000;
-/// A rebalance among living members ends within this time: each learns of it with its next heartbeat.
+/// The longest normal duration of a rebalance among live members. Each learns of it with its next heartbeat.
 const REBALANCE_US: Micros = 6_000_000;
-/// With KIP-848, each step of a rebalance waits for a heartbeat, and heartbeats are rarer.
+/// The longest normal duration of a rebalance with KIP-848. Each step waits for a heartbeat, and heartbeats are less
+/// frequent.
 const RECONCILE_US: Micros = 16_000_000;
-/// A record that fails and then succeeds within this time has blocked nothing.
+/// How long a record must keep failing before it counts as blocking its partition.
 const RETRY_US: Micros = 500_000;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
@@ -40,7 +41,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     lags(observed, list);
 }
 
-/// The records of these partitions that the group has not processed.
+/// Returns the number of records in these partitions that the group has not processed.
 fn unprocessed(observed: &Observed, partitions: &[u16]) -> u64 {
     let known = partitions.iter();
     let known = known.filter_map(|index| observed.view.partitions.get(usize::from(*index)));
@@ -51,9 +52,9 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
     let hangs = consumer.stalled.then_some((Severity::Fault, "hangs"));
     let (severity, state) = process_symptom(consumer.process).or(hangs)?;
     let mut members = group.member_list.iter();
-    // Once the coordinator has removed it, the others have its partitions.
+    // Once the coordinator has removed the consumer, other members have its partitions.
     let member = members.find(|member| member.consumer == consumer.node.number())?;
-    // Its request to leave is on the way.
+    // The consumer's request to leave the group is still in flight.
     if severity == Severity::Warning && observed.view.now_us < consumer.process_since_us + HANDOVER_US {
         return None;
     }
@@ -66,7 +67,8 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
     Some(symptom.in_partitions(member.assigned.iter().copied()).with_size(size))
 }
 
-/// Partitions of the topic and of its retry topics that stand still, because a copy cannot be written.
+/// Returns a symptom for each partition of the topic or its retry topics that is blocked because a retry record or dead
+/// letter cannot be written.
 fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
     let copies = observed.world.failed_retry_writes().into_iter();
     let symptoms = copies.map(|(node, copy)| {
@@ -105,7 +107,7 @@ fn blocked_partitions(observed: &Observed, known: &[Symptom], list: &mut Vec<Sym
     for record in blocking {
         let index = record.partition.index;
         let partition = observed.view.partitions.get(usize::from(index));
-        // The next owner, or a reset of the offsets, may have got past it.
+        // The next owner, or an offset reset, may have moved past the failing record.
         let next = partition.and_then(|partition| partition.position.or(partition.committed));
         let is_known = known.iter().any(|symptom| symptom.partitions.contains(&index));
         if !is_known && next.is_none_or(|next| next <= record.offset) {
@@ -142,7 +144,7 @@ fn no_coordinator(observed: &Observed) -> Option<Symptom> {
     let view = observed.view;
     let has_failed = |broker: &BrokerView| matches!(process_symptom(broker.process), Some((Severity::Fault, _)));
     let is_frozen = |broker: &BrokerView| Some(broker.id) == view.group.coordinator && has_failed(broker);
-    // Without a failure, the group only moves to another broker.
+    // Unless a broker has failed, a missing coordinator only means that the group is moving to another broker.
     let is_gone = view.group.coordinator.is_none() && view.brokers.iter().any(has_failed);
     (view.group.rebalances > 0 && (is_gone || view.brokers.iter().any(is_frozen))).then(|| {
         let sentence = "the group has no coordinator, and cannot commit";
@@ -158,7 +160,8 @@ fn is_forming(observed: &Observed) -> bool {
 
 fn no_owner(observed: &Observed) -> Option<Symptom> {
     let (view, topic) = (observed.view, observed.world.topic_id()?);
-    // By partition: when its last owner let go. Before its first owner, the group is still starting.
+    // When each partition lost its last owner. A partition that never had one does not count, because the group is
+    // still starting.
     let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
     let history = observed.world.history()?;
     let is_forming = is_forming(observed);
@@ -175,7 +178,7 @@ fn no_owner(observed: &Observed) -> Option<Symptom> {
     let longest_us = lasted.into_iter().max()?;
     let records = unprocessed(observed, &partitions);
     let runs = |consumer: &ConsumerView| *consumer.group == *view.group.id && consumer.process == ProcessState::Running;
-    // A group that has ended, and has left nothing, is not missed.
+    // A group with no running consumers and no unprocessed records is not a problem.
     if records == 0 && !view.consumers.iter().any(runs) {
         return None;
     }

@@ -1,26 +1,26 @@
-//! What is hot. The thresholds are only here.
+//! Decides when a partition, a broker or a consumer is hot. All thresholds for that are in this module.
 
 use partitura_engine::observe::PartitionView;
 
-/// How much a partition, a broker or a consumer gets.
+/// The load level of a partition, a broker or a consumer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum Heat {
-    /// There is capacity left, or the share is about fair.
+    /// There is spare capacity, or the share of the traffic is about even.
     #[default]
     Cool,
-    /// From 60 % of the capacity, which a peak can fill. Or more than 1.2 fair shares.
+    /// The load is at least 60 % of capacity, so a peak can exhaust it, or is more than 1.2 times an even share.
     Warm,
-    /// From 80 % of the capacity, where work waits now and then. Or from 2.2 fair shares.
+    /// The load is at least 80 % of capacity, so work sometimes queues, or is at least 2.2 times an even share.
     Hot,
-    /// Above the capacity: work waits longer and longer.
+    /// The load exceeds capacity, so the queue keeps growing.
     Over,
 }
 
-/// Fewer records say nothing about a share.
+/// The minimum number of records sent to a partition before its share of the traffic is meaningful.
 const MIN_RECORDS: u64 = 50;
 
 impl Heat {
-    /// By the load, in thousandths of the capacity. Without a limit, it is cool.
+    /// Classifies a load given in thousandths of capacity. `None` means unlimited capacity, which is `Cool`.
     #[must_use]
     pub fn from_load(permille: Option<u32>) -> Self {
         match permille.unwrap_or(0) {
@@ -31,11 +31,11 @@ impl Heat {
         }
     }
 
-    /// By what one of that many partitions gets, in thousandths of a fair share.
+    /// Classifies the traffic of one of `partitions` partitions, given in thousandths of an even share.
     #[must_use]
     pub fn from_fair_shares(permille: u64, partitions: u64) -> Self {
-        // Two equal keys in one partition make two fair shares, and that is common. One of two partitions cannot get
-        // more, so there nine tenths of all records are hot.
+        // Two equally busy keys in one partition make twice an even share, which is common. With only two partitions
+        // that is already the maximum, so there a partition is hot from nine tenths of all records.
         let hot = (900 * partitions).min(2_200);
         match permille {
             ..=1_200 => Self::Cool,
@@ -44,7 +44,8 @@ impl Heat {
         }
     }
 
-    /// By the load on its leader. If that has no limit, by its share of the latest records of that many partitions.
+    /// Classifies a partition by the load on its leader or, if the leader has no capacity limit, by its share of the
+    /// topic's recent records.
     #[must_use]
     pub fn from_partition(partition: &PartitionView, partitions: usize) -> Self {
         if partition.heat_permille.is_some() || partition.sent < MIN_RECORDS {
@@ -54,7 +55,7 @@ impl Heat {
         Self::from_fair_shares(u64::from(partition.recent_permille) * partitions, partitions)
     }
 
-    /// Whether it is hot, or more than that.
+    /// Whether the level is `Hot` or `Over`.
     #[must_use]
     pub fn is_hot(self) -> bool {
         self >= Self::Hot

@@ -7,7 +7,7 @@ use partitura_lesson::IntendedSymptom;
 pub enum Severity {
     /// Something has failed, or records are stuck: red.
     Fault,
-    /// The cluster works, but slowly or without a reserve: amber.
+    /// The cluster works, but slowly or without redundancy: amber.
     Warning,
 }
 
@@ -20,7 +20,7 @@ impl Severity {
         }
     }
 
-    /// A character for it, because colour is never the only sign.
+    /// A symbol for the severity, so that colour is never the only indicator.
     pub fn symbol(self) -> &'static str {
         match self {
             Self::Fault => "✕",
@@ -29,51 +29,55 @@ impl Severity {
     }
 }
 
-/// The part of a record's way that a symptom is in.
+/// The stage of a record's path in which a symptom occurs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SymptomArea {
-    /// From `send()` to the acknowledgement.
+    /// The write path, from `send()` to the acknowledgement.
     Writing,
     /// The brokers, the controllers and the network.
     Cluster,
-    /// From the log to the application.
+    /// The read path, from the log to the application.
     Reading,
     /// The systems around Kafka.
     Systems,
 }
 
-/// What is wrong. Among symptoms of the same [`Severity`], an earlier kind is the worse one: what happens to records
-/// comes before its cause.
+/// The kind of a symptom. Within one [`Severity`], an earlier kind ranks as worse, and effects on records come before
+/// their causes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SymptomKind {
-    /// No broker runs. The size is the records that wait in the producers.
+    /// No broker is running. The symptom's size is the number of records waiting in the producers.
     ClusterDown,
     /// Acknowledged records are in no leader's log. A fault at first, and later a warning.
     RecordsLost,
     /// Partitions have no leader.
     NoLeader,
-    /// A client cannot authenticate, or its user lacks a right. It comes before its effects, because they mislead.
+    /// A client cannot authenticate, or its user lacks a permission. This ranks above its effects, because they are
+    /// misleading.
     Refused,
-    /// `send()` blocks. The size is the records in front of it.
+    /// `send()` blocks. The symptom's size is the number of records waiting to be passed to `send()`.
     SendBlocked,
-    /// The application gets errors for its records, or drops them. The size is the records of this spell.
+    /// The application gets errors for its records, or drops them. The symptom's size is the number of records in the
+    /// current streak of failures.
     SendsFail,
-    /// Records wait in producers for much longer than `linger.ms`. There is one for each thing that they wait for.
+    /// Records wait in producers for much longer than `linger.ms`. There is one symptom per cause: a broker, a missing
+    /// leader, or too few in-sync replicas.
     RecordsWait,
     /// Partitions have a leader, but no write succeeds.
     Unwritable,
     /// The service that the application calls is down.
     SinkDown,
-    /// A record fails again and again, or its copy cannot be written. The size is the unprocessed records of its
-    /// partition.
+    /// A record keeps failing, or its retry record or dead letter cannot be written. The symptom's size is the number
+    /// of unprocessed records in the partition.
     PartitionBlocked,
-    /// A consumer is dead, frozen or hangs, and is still a member. The size is the records that wait for it.
+    /// A consumer is down, paused or hung, but is still a group member. The symptom's size is the number of records
+    /// waiting for it.
     ConsumerDown,
     /// A rebalance does not end.
     GroupStuck,
     /// Partitions have no owner. A warning for as long as a rebalance takes, and then a fault.
     NoOwner,
-    /// The unprocessed records of one partition become more. They are the size.
+    /// The lag of one partition grows. The symptom's size is the number of unprocessed records.
     LagGrows,
     /// No controller leads the quorum. A warning while a majority can still elect one.
     NoController,
@@ -112,7 +116,7 @@ pub enum SymptomKind {
 }
 
 impl SymptomKind {
-    /// Where on a record's way it is, and its name in two or three words.
+    /// Returns the area that this kind of symptom belongs to, and its short label.
     fn entry(self) -> (SymptomArea, &'static str) {
         use SymptomArea::{Cluster, Reading, Systems, Writing};
         match self {
@@ -150,12 +154,12 @@ impl SymptomKind {
         }
     }
 
-    /// Where on a record's way it is.
+    /// The stage of a record's path in which this kind of symptom occurs.
     pub fn area(self) -> SymptomArea {
         self.entry().0
     }
 
-    /// The name under which a lesson can intend it; `None` if it is a fault in every lesson.
+    /// Returns the category under which a lesson can declare this symptom as intended, or `None` if no lesson can.
     pub fn as_intended(self) -> Option<IntendedSymptom> {
         match self {
             Self::LagGrows | Self::NoOwner => Some(IntendedSymptom::Lag),
@@ -165,7 +169,7 @@ impl SymptomKind {
         }
     }
 
-    /// Two or three words, for a mark on the thing that it is about: `no leader`.
+    /// A short label to show on the affected element, such as `no leader`.
     pub fn label(self) -> &'static str {
         self.entry().1
     }

@@ -1,9 +1,9 @@
-//! What is wrong now. The headline and all views take it from here, so they cannot disagree.
+//! Finds what is currently wrong in a run. The headline and all views use these symptoms, so they cannot disagree.
 //!
-//! [`Symptoms`] are read from a snapshot of the world. What a snapshot cannot tell, such as how long a record has
+//! [`Symptoms`] are read from a snapshot of the world. What a snapshot cannot show, such as how long a record has
 //! waited or whether a lag grows, comes from the [`SymptomWatch`], which follows the events.
 //!
-//! **Invariant:** the symptoms of a moment depend only on the plan, and not on the way to that moment.
+//! **Invariant:** the symptoms at a given time depend only on the plan, not on how playback reached that time.
 
 mod behind;
 mod bottleneck;
@@ -32,20 +32,20 @@ use partitura_format::{capitalised, counted};
 use partitura_lesson::IntendedSymptoms;
 use tiny_sort::stable::sort_by_key;
 
-/// One thing that is wrong now.
+/// A current problem in a run, such as a crashed broker or a growing lag.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Symptom {
-    /// What is wrong.
     pub kind: SymptomKind,
-    /// Red or amber.
+    /// Whether the symptom is a fault (red) or a warning (amber).
     pub severity: Severity,
-    /// The partitions of the topic that it is about, ascending.
+    /// The indexes of the affected partitions, in ascending order.
     pub partitions: Vec<u16>,
-    /// The brokers, controllers, producers, consumers and systems that it is about.
+    /// The affected brokers, controllers, producers, consumers and systems.
     pub nodes: Vec<NodeId>,
-    /// Whether it is about the group as a whole.
+    /// Whether the symptom affects the group as a whole.
     pub is_of_group: bool,
-    /// A number of records, as its [kind](SymptomKind) says; 0 for a kind without one.
+    /// The number of affected records, as defined by the symptom's [kind](SymptomKind), or 0 if the kind defines none.
     pub size: u64,
     /// One sentence without a full stop: `393 records wait for broker 1`.
     pub sentence: String,
@@ -83,18 +83,18 @@ impl Symptom {
         Self { size, ..self }
     }
 
-    /// Whether it is red.
+    /// Whether the symptom is a fault rather than a warning.
     pub fn is_fault(&self) -> bool {
         self.severity == Severity::Fault
     }
 }
 
-/// All that is wrong now with one topic, one of its groups, and the cluster. Empty in a healthy run.
+/// All current symptoms of one topic, one of its groups, and the cluster. Empty in a healthy run.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Symptoms {
-    /// The worst first.
+    /// The symptoms, worst first.
     list: Vec<Symptom>,
-    /// By partition: the records of [`SymptomKind::RecordsWait`].
+    /// The number of records stuck in the producers ([`SymptomKind::RecordsWait`]), by partition.
     waiting: Vec<u64>,
 }
 
@@ -137,71 +137,72 @@ impl Symptoms {
         self
     }
 
-    /// All of them, the worst first.
+    /// Returns all symptoms, worst first.
     pub fn iter(&self) -> impl Iterator<Item = &Symptom> + Clone {
         self.list.iter()
     }
 
-    /// Whether all is well.
+    /// Whether there are no symptoms.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 
-    /// The worst one.
+    /// Returns the worst symptom.
     pub fn worst(&self) -> Option<&Symptom> {
         self.list.first()
     }
 
-    /// The worst one of that kind.
+    /// Returns the worst symptom of the given kind.
     pub fn of_kind(&self, kind: SymptomKind) -> Option<&Symptom> {
         self.iter().find(|symptom| symptom.kind == kind)
     }
 
-    /// The worst one of a partition.
+    /// Returns the worst symptom of a partition.
     pub fn of_partition(&self, index: u16) -> Option<&Symptom> {
         self.all_of_partition(index).next()
     }
 
-    /// The worst one of a partition in one area: in front of its log, in it, or behind it.
+    /// Returns the worst symptom of a partition in one area: writing, the cluster, or reading.
     pub fn of_partition_in(&self, index: u16, area: SymptomArea) -> Option<&Symptom> {
         self.all_of_partition(index).find(|symptom| symptom.kind.area() == area)
     }
 
-    /// All of a partition, the worst first.
+    /// Returns all symptoms of a partition, worst first.
     pub fn all_of_partition(&self, index: u16) -> impl Iterator<Item = &Symptom> {
         self.iter()
             .filter(move |symptom| symptom.partitions.binary_search(&index).is_ok())
     }
 
-    /// The worst one of any node.
+    /// Returns the worst symptom of a node.
     pub fn of_node(&self, node: NodeId) -> Option<&Symptom> {
         self.iter().find(|symptom| symptom.nodes.contains(&node))
     }
 
-    /// The worst one of a broker. That includes records that wait for it.
+    /// Returns the worst symptom of a broker, including records that wait for it.
     pub fn of_broker(&self, id: BrokerId) -> Option<&Symptom> {
         self.of_node(id.into())
     }
 
-    /// The worst one of a consumer. That includes the lag of its partitions.
+    /// Returns the worst symptom of a consumer, including the lag of its partitions.
     pub fn of_consumer(&self, number: u8) -> Option<&Symptom> {
         self.of_node(NodeId::Consumer(number))
     }
 
-    /// The worst one of any producer of the topic.
+    /// Returns the worst symptom of any producer of the topic.
     pub fn of_producers(&self) -> Option<&Symptom> {
         let is_producer = |node: &NodeId| matches!(node, NodeId::Producer(_));
         self.iter().find(|symptom| symptom.nodes.iter().any(is_producer))
     }
 
-    /// The worst one of the group or of any of its consumers.
+    /// Returns the worst symptom of the group or of any of its consumers.
     pub fn of_group(&self) -> Option<&Symptom> {
         let is_consumer = |node: &NodeId| matches!(node, NodeId::Consumer(_));
         self.iter()
             .find(|symptom| symptom.is_of_group || symptom.nodes.iter().any(is_consumer))
     }
 
-    /// The records for a partition that are stuck in the producers; 0 while writes go through in time.
+    /// Returns the number of records for a partition that are stuck in the producers, or 0 while writes succeed in
+    /// time.
     pub fn waiting_for(&self, partition: u16) -> u64 {
         self.waiting.get(usize::from(partition)).copied().unwrap_or(0)
     }
@@ -234,7 +235,7 @@ impl Symptoms {
             SymptomKind::RecordsLost => "Acknowledged records are lost".to_owned(),
             SymptomKind::SendsFail => "Records could not be sent".to_owned(),
             SymptomKind::SlowWrites => "Writes are slow".to_owned(),
-            // In the line of a lesson, `crashed` would read like an event of the open step.
+            // In the headline of a lesson, `crashed` would read like an event of the open step.
             SymptomKind::BrokerDown => self.summed_up(symptom).replace(" crashed", " is down"),
             // The other sentences have their details behind a colon.
             _ => self
@@ -246,9 +247,10 @@ impl Symptoms {
         }
     }
 
-    /// The worst kinds in full sentences, for a description in words; `None` if all is well.
+    /// Returns the worst kinds of symptom as full sentences, for a text description, or `None` if there are no
+    /// symptoms.
     pub fn description(&self) -> Option<String> {
-        /// More kinds are left out.
+        /// The maximum number of kinds in the description.
         const MAX: usize = 4;
         let kinds = self.list.chunk_by(|a, b| (a.kind, a.severity) == (b.kind, b.severity));
         let sentences: Vec<String> = kinds.take(MAX).map(|alike| self.summed_up(&alike[0])).collect();
@@ -256,12 +258,13 @@ impl Symptoms {
     }
 }
 
-/// What symptoms are read from.
+/// The inputs from which symptoms are computed.
 struct Observed<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
     projections: &'a Projections,
-    /// Whether the whole account is about this topic and this group. Its watch is about all of them.
+    /// Whether the run shows this topic and group. Projections such as the retries cover only those, but the symptom
+    /// watch covers all.
     is_shown: bool,
 }
 
@@ -270,7 +273,7 @@ impl Observed<'_> {
         &self.projections.watch
     }
 
-    /// `broker 2`, `consumer 1`.
+    /// Returns the display name of a node, such as `broker 2` or `consumer 1`.
     fn name(&self, node: NodeId) -> String {
         let words = Words {
             names: self.world.names(),
@@ -280,13 +283,14 @@ impl Observed<'_> {
     }
 }
 
-/// `P1 has`, `P0 and P2 have`, `5 partitions have`: the subject of a sentence, with one of two forms of its verb.
+/// Returns the names of the partitions followed by the singular or plural verb: `P1 has`, `P0 and P2 have`,
+/// `5 partitions have`.
 fn partitions_with(partitions: &[u16], one: &str, many: &str) -> String {
     let verb = if partitions.len() == 1 { one } else { many };
     format!("{} {verb}", partition_names(partitions))
 }
 
-/// `P1`, `P0 and P2`, `5 partitions`.
+/// Names the partitions, or counts them if there are more than two: `P1`, `P0 and P2`, `5 partitions`.
 fn partition_names(partitions: &[u16]) -> String {
     match partitions {
         [only] => format!("P{only}"),
@@ -295,13 +299,14 @@ fn partition_names(partitions: &[u16]) -> String {
     }
 }
 
-/// `1 record waits`, `393 records wait`.
+/// Returns a phrase such as `1 record waits` or `393 records wait`.
 fn records_wait(records: u64) -> String {
     let verb = if records == 1 { "waits" } else { "wait" };
     format!("{} {verb}", counted(records, "record"))
 }
 
-/// How bad the state of a process is, and the end of a sentence about it; `None` if the process runs.
+/// Returns the severity of a process state and a phrase for it, such as `is paused`, or `None` if the process is
+/// running.
 fn process_symptom(process: ProcessState) -> Option<(Severity, &'static str)> {
     match process {
         ProcessState::Running | ProcessState::ShuttingDown => None,

@@ -8,7 +8,7 @@ use partitura_engine::wire::Acks;
 use partitura_format::{counted, seconds_down};
 use std::collections::BTreeSet;
 
-/// A leader that hands over in order is away for less than this.
+/// The longest time for which a partition is unavailable during a clean leader handover.
 const HANDOVER_US: Micros = 100_000;
 
 /// What records in a producer wait for.
@@ -19,7 +19,7 @@ enum Awaited {
     Replicas,
 }
 
-/// The records that wait for the same thing.
+/// The stuck records that share one cause, with their partitions and producers.
 #[derive(Default)]
 struct Stuck {
     records: u64,
@@ -27,7 +27,7 @@ struct Stuck {
     producers: BTreeSet<NodeId>,
 }
 
-/// Returns the stuck records of each partition.
+/// Adds the symptoms of the producers to `list`. Returns the number of stuck records for each partition.
 pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
     let (view, watch) = (observed.view, observed.watch());
     let Some(topic) = observed.world.topic_id() else {
@@ -80,7 +80,8 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) -> Vec<u64> {
 }
 
 fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
-    // A leader that is cut off or frozen does not learn of its successor, and neither do the producers that ask it.
+    // A leader that is cut off or paused does not learn of its successor, and neither do the producers that get their
+    // metadata from it.
     let mut replicas = observed.view.replicas.iter();
     let deposed = replicas.find(|replica| {
         replica.partition == partition.index && replica.is_leader && Some(replica.broker) != partition.leader
@@ -95,7 +96,8 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
     }
 }
 
-/// With acks=all, a leader that works waits for a follower that is silent or slow, and still in the ISR.
+/// Returns a follower in the ISR that holds up `acks=all` writes because it is down, cut off or limited by its disk.
+/// `None` if the leader itself is unreachable.
 fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option<BrokerId> {
     let (view, leader) = (observed.view, partition.leader?);
     let is_silent = |id: BrokerId| !observed.world.is_running(id.into()) || is_cut_off(view, id);
@@ -124,7 +126,7 @@ fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Symptom {
         .with_size(stuck.records)
 }
 
-/// What the applications notice: `send()` blocks, records fail, or a quota holds them back.
+/// Adds the symptoms that applications notice: `send()` blocks, records fail, or a quota throttles clients.
 fn of_send(observed: &Observed, list: &mut Vec<Symptom>) {
     let (view, watch) = (observed.view, observed.watch());
     let (mut blocked, mut backlog, mut failing, mut failed) = (Vec::new(), 0, Vec::new(), 0);

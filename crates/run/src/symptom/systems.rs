@@ -28,7 +28,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Symptom>) {
     }
 }
 
-/// The systems belong to no topic.
+/// Whether the node is an external system. Such a node belongs to no topic.
 fn is_system(node: NodeId) -> bool {
     matches!(node, NodeId::System(_))
 }

@@ -1,5 +1,5 @@
-//! Trials: runs without a picture that are read at a few moments. *Your cluster* makes them, and the page's worker or
-//! the command line plays them.
+//! Trials: headless runs whose state is read at a few points in time. *Your cluster* creates them, and the page's Web
+//! Worker or the command line plays them.
 
 mod reading;
 mod script;
@@ -12,15 +12,15 @@ use partitura_engine::sim::World;
 use reading::Stops;
 use serde::{Deserialize, Serialize};
 
-/// How often a trial looks for partitions that cannot be written.
+/// The interval at which a trial checks for unwritable partitions.
 const SAMPLE_US: Micros = 500_000;
 
-/// A run, and the moments at which it is read.
+/// A headless run, and the times at which its state is read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trial {
-    /// What happens.
+    /// The settings and actions of the run.
     pub script: Script,
-    /// The moments of the readings, ascending.
+    /// The times of the readings, in ascending order.
     pub moments_us: Vec<Micros>,
 }
 
@@ -37,7 +37,7 @@ impl Trial {
         let mut readings = Vec::new();
         for &moment in &self.moments_us {
             let mut stops = Stops::new(world.now());
-            // The first moment ends the preparation, whose stops say nothing.
+            // The time before the first reading is preparation, so its outages do not count.
             while !readings.is_empty() && world.now() + SAMPLE_US < moment {
                 world.run_until(world.now() + SAMPLE_US);
                 stops.note(&world.first().view());

@@ -1,4 +1,4 @@
-//! What a trial reads from its world.
+//! The metrics and partition states that a trial reads from its world.
 
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{ClusterView, Measure, PartitionView};
@@ -6,7 +6,7 @@ use partitura_engine::sim::World;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The first topic and its group at one moment.
+/// The state of a trial's first topic and its group at one point in time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
     /// Each [`Measure`] of the run by its name, in its unit.
@@ -15,10 +15,10 @@ pub struct Reading {
     pub partitions: Vec<PartitionReading>,
 }
 
-/// One partition at one moment. Brokers have their `node.id`.
+/// The state of one partition at one point in time. Brokers are identified by their `node.id`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PartitionReading {
-    /// The partition's leader, if it has one that runs.
+    /// The partition's leader, or `None` if it has no running leader.
     pub leader: Option<u32>,
     /// The partition's replicas.
     pub replicas: Vec<u32>,
@@ -28,11 +28,11 @@ pub struct PartitionReading {
     pub elr: Vec<u32>,
     /// What happens to a write with `acks=all`.
     pub writes: Writes,
-    /// The longest time since the reading before in which it could not be written.
+    /// The partition's longest write outage since the previous reading.
     pub stopped_us: Micros,
-    /// The partition's leader's high watermark.
+    /// The high watermark of the partition's leader.
     pub high_watermark: u64,
-    /// Acknowledged records that its leader does not have.
+    /// The number of acknowledged records that the partition's leader does not have.
     pub lost: u64,
 }
 
@@ -41,7 +41,7 @@ pub struct PartitionReading {
 pub enum Writes {
     /// The write is acknowledged.
     Accepted,
-    /// The leader refuses it, or waits for a dead follower that is still in its ISR.
+    /// The leader rejects the write, or waits for a dead follower that is still in the ISR.
     Refused,
     /// There is no leader.
     Offline,
@@ -57,7 +57,8 @@ impl Reading {
         let partition = |(partition, sampled_us): (&PartitionView, Micros)| {
             let leader = partition.leader.filter(runs);
             let metric = |measure: &Measure| measure.read(focus, Some(partition.index), None);
-            // Samples miss a short stop, and the end of a long one. The account is exact, but has only the longest.
+            // Sampling misses short outages and the end of a long one. The engine's record is exact, but holds only the
+            // longest outage.
             let longest = focus.longest_outage(partition.index);
             let longest = longest.filter(|outage| outage.from_us >= stops.from_us);
             PartitionReading {
@@ -87,12 +88,12 @@ impl Reading {
         }
     }
 
-    /// The value of a measure; 0 for one that only a partition or a key has.
+    /// Returns the value of a measure, or 0 if the measure exists only per partition or per key.
     pub fn metric(&self, measure: &Measure) -> u64 {
         self.metrics.get(measure.name).copied().unwrap_or(0)
     }
 
-    /// The longest time since the reading before in which any partition could not be written.
+    /// Returns the longest write outage of any partition since the previous reading.
     pub fn stopped_us(&self) -> Micros {
         self.partitions
             .iter()
@@ -102,7 +103,7 @@ impl Reading {
     }
 }
 
-/// The longest stop of each partition since a moment, from samples.
+/// The longest write outage of each partition since `from_us`, found by sampling.
 pub(super) struct Stops {
     from_us: Micros,
     longest_us: Vec<Micros>,

@@ -1,4 +1,4 @@
-//! A run in the words of a link: settings and actions on the scenario of the free mode.
+//! Describes a run as text, as a link does: settings and actions on top of the free mode's scenario.
 
 use crate::link::{Link, Task};
 use crate::{Action, Plan};
@@ -9,15 +9,16 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// The worker has no lesson files, and the page may not have fetched this one.
+/// The scenario file of the free mode. It is embedded because the Web Worker has no lesson files, and the page may not
+/// have fetched this one.
 const SCENARIO_FILE: &str = include_str!("../../../../scenarios/empty-cluster.toml");
 
-/// Settings and actions as text. Actions name brokers by the ids in `broker.ids`.
+/// The settings and actions of a trial, as text. Actions name brokers by the ids in `broker.ids`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Script {
-    /// All chance comes from it.
+    /// The seed for all randomness in the run.
     pub seed: u64,
-    /// The view in which its link opens. Without one, the page chooses.
+    /// The view in which the script's link opens. If `None`, the page chooses.
     #[serde(skip)]
     pub view_id: Option<ViewId>,
     settings: Vec<(String, String)>,
@@ -30,26 +31,27 @@ impl Script {
         self.set_named(&setting.into().to_string(), value);
     }
 
-    /// Sets a value by a name from a text, such as `acks` or `orders/min.insync.replicas`. [`Script::plan`] checks it.
+    /// Sets a value by the setting's name, such as `acks` or `orders/min.insync.replicas`. The name is not validated
+    /// until [`Script::plan`].
     pub fn set_named(&mut self, name: &str, value: impl std::fmt::Display) {
         self.settings.retain(|(known, _)| known != name);
         self.settings.push((name.to_owned(), value.to_string()));
     }
 
-    /// The value that was set.
+    /// Returns the value set for `setting`, or `None` if the script does not set it for all topics and groups.
     pub fn value(&self, setting: &Setting) -> Option<&str> {
         let found = self.settings.iter().find(|(known, _)| known == setting.name);
         found.map(|(_, value)| value.as_str())
     }
 
-    /// Adds an action at a moment, in milliseconds. Actions of one moment keep their order.
+    /// Adds an action at `at_ms`. Actions with the same time keep their order.
     pub fn act(&mut self, at_ms: u64, action: impl Into<String>) {
         let at_us = at_ms * 1_000;
         let index = self.actions.partition_point(|(earlier, _)| *earlier <= at_us);
         self.actions.insert(index, (at_us, action.into()));
     }
 
-    /// The actions with their moments, by time.
+    /// The actions with their times, in chronological order.
     pub fn actions(&self) -> &[(Micros, String)] {
         &self.actions
     }
@@ -75,7 +77,8 @@ impl Script {
         Ok(plan)
     }
 
-    /// The link that opens the run at a moment, with a task and perhaps a second run on its right. It has no `#`.
+    /// Returns the URL fragment, without `#`, that opens the run at `at_us` with a task, and optionally a second run on
+    /// the right.
     ///
     /// # Errors
     /// As [`Script::plan`], or if the link would be too long.

@@ -1,4 +1,4 @@
-//! Commands in a few words, as the timeline and the headline name them.
+//! Short labels for commands, for the timeline and the headline.
 
 use super::Words;
 use partitura_engine::sim::Command;

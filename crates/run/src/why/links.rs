@@ -1,4 +1,4 @@
-//! The chain of causes. Repeated events are folded, and the end tells where the chain stops.
+//! Presents the chain of causes of an event, with repetitions collapsed and the reason why the chain ends.
 
 use super::{Words, sentence, subject};
 use partitura_engine::base::{EventId, Micros, NodeId};
@@ -15,7 +15,7 @@ pub struct Why {
     pub end: ChainEnd,
 }
 
-/// One link of the chain.
+/// One entry in a chain of causes: an event, or several collapsed events.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ChainLink {
     /// An event.
@@ -33,8 +33,8 @@ pub enum ChainLink {
 
 /// An event of the chain.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Cause {
-    /// The event's id.
     pub id: EventId,
     /// The time of the event.
     pub at_us: Micros,
@@ -55,7 +55,7 @@ pub enum ChainEnd {
     Forgotten,
 }
 
-/// Longer chains are folded. The first links and the last `LAST` links remain.
+/// The number of entries above which a chain is collapsed. The first entries and the last `LAST` remain.
 const MAX: usize = 24;
 const LAST: usize = 6;
 /// A pattern of at most this many events is folded if it occurs at least `TIMES` times in a row.

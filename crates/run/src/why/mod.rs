@@ -1,6 +1,7 @@
 //! Explains an event by its chain of causes, in plain sentences.
 //!
-//! A sentence has no subject. Lists show the node in its own column, and full sentences start with it.
+//! The text of a fact has no grammatical subject. Lists show the node in its own column, and full sentences start with
+//! the node.
 
 mod command;
 mod links;

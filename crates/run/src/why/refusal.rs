@@ -5,19 +5,19 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact, Permission};
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
-/// The permission that ends a refusal, and how it stands now.
+/// The permission that a refused client needs, and whether its user has it now.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PermissionStatus {
-    /// The ACL that gives it.
+    /// The ACL that grants the permission.
     pub acl: Acl,
-    /// An ACL that denies it.
+    /// An ACL that denies the permission, if there is one.
     pub deny: Option<Acl>,
-    /// Whether its user has it.
+    /// Whether the user currently has the permission.
     pub is_held: bool,
 }
 
 impl PermissionStatus {
-    /// The permission of that ACL, with the newest ACLs of the cluster.
+    /// Checks the permission that `acl` grants against the cluster's current ACLs.
     pub fn new(acl: Acl, world: &World) -> Self {
         let user = world.authorizer().of_user(acl.user());
         let is_held = user.has(&acl);
@@ -25,7 +25,8 @@ impl PermissionStatus {
         Self { acl, deny, is_held }
     }
 
-    /// What the user needs for a request that was denied: one of its required ACLs, or else the denied one.
+    /// Returns the permission that the user needs for a denied request: a matching ACL that the setup requires, or else
+    /// the denied permission itself.
     pub fn for_denied(denied: Permission, world: &World) -> Self {
         let denied = Self::new(denied.acl(world.names()), world);
         if denied.deny.is_some() {
@@ -49,8 +50,9 @@ impl PermissionStatus {
         missing_first.unwrap_or(denied)
     }
 
-    /// The permission behind a chain of causes, if a refusal is in it. The chain then leads to that refusal, and from
-    /// there to the change of the ACLs that has caused it, as far as the trace has them.
+    /// Returns the permission behind an authorization failure in `chain`, or `None` if there is no such failure.
+    /// Rewrites `chain` to lead to that failure, and on to the ACL change that caused it, as far as the trace still
+    /// holds them.
     pub fn behind(chain: &mut Vec<Event>, world: &World) -> Option<Self> {
         let (trace, first) = (world.trace(), *chain.first()?);
         let refused = |event: &Event| match event.fact {
@@ -76,6 +78,7 @@ impl PermissionStatus {
             } if permission.acl(world.names()) == needed.acl => Some((event.id, is_deny == is_added)),
             _ => None,
         });
+        // Follow the last ACL change only if it took the permission away, by adding a Deny or removing an Allow.
         if let Some((taken, true)) = change {
             chain.truncate(index + 1);
             chain.extend(trace.chain(taken));
@@ -83,7 +86,7 @@ impl PermissionStatus {
         Some(needed)
     }
 
-    /// How it stands, without a full stop: `billing lacks Read on the group billing`.
+    /// Describes the status as a clause: `billing lacks Read on the group billing`.
     pub fn sentence(&self) -> String {
         let (user, permission) = (self.acl.user(), permission_text(&self.acl));
         match &self.deny {
@@ -93,7 +96,8 @@ impl PermissionStatus {
         }
     }
 
-    /// What is wrong and what helps, and the command for that. The command is empty if the user has the right by now.
+    /// Returns an explanation of the problem and its remedy, and the command that applies the remedy. The command is
+    /// empty if the user has the permission by now.
     pub fn cure(&self) -> (String, String) {
         let (rest, command) = match &self.deny {
             Some(deny) => (
@@ -107,7 +111,7 @@ impl PermissionStatus {
     }
 }
 
-/// `Read on the topic orders`.
+/// Describes the permission of an ACL, such as `Read on the topic orders`.
 pub fn permission_text(acl: &Acl) -> String {
     let operation = acl.operation.name();
     let more = if acl.is_prefixed { "*" } else { "" };

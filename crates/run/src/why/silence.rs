@@ -55,7 +55,8 @@ fn silent(event: &Event, heard_last: Option<&Event>) -> Vec<NodeId> {
     }
 }
 
-/// The fault that keeps messages of `node` from the node of `event`. `None` if the fault has ended.
+/// Returns the fault that keeps the messages of `node` from reaching the node of `event`, or `None` if the fault has
+/// ended.
 fn what_broke<'t>(trace: &'t Trace, event: &Event, node: NodeId) -> Option<&'t Event> {
     let before = trace.before(event.id).rev();
     for other in before {

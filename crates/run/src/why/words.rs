@@ -4,7 +4,7 @@ use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId, TopicId};
 use partitura_engine::trace::{Names, Reason, Style};
 use tiny_sort::stable::sort_by_key;
 
-/// The data of a run that sentences need.
+/// The names needed to describe nodes, topics and partitions in the text about a run.
 #[derive(Clone, Copy)]
 pub struct Words<'a> {
     /// The names of topics and keys by id.

@@ -1,4 +1,5 @@
-//! What a person has practised, and which questions the next round gets. `round` has the order within a round.
+//! A person's practice progress, which decides the questions of the next round. The module `round` handles the order
+//! within a round.
 
 use super::common::rank;
 use super::{MadePoints, QuestionBank, Round, RoundOptions};
@@ -10,42 +11,43 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort_by_key;
 
-/// A missed question comes back until it was known this often in a row.
+/// The number of right answers in a row after which a missed question stops being repeated.
 const TIMES_TO_KNOW: u32 = 2;
 
-/// What the answers so far say about a question. A round takes the questions in this order.
+/// How well a person knows a question, judging by the answers so far. A round picks questions in the order of the
+/// variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QuestionStatus {
     /// The question was missed, and has not been known twice in a row since.
     Missed,
     /// The question was never answered.
     New,
-    /// The question does not have to come back.
+    /// The question was answered correctly, and need not be repeated.
     Known,
 }
 
-/// The open question, as the person has left it.
+/// The state of the flashcard that is currently open.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct OpenCard {
     /// The id of the question. Empty if none is open.
     pub id: String,
-    /// What the person has written.
+    /// The notes that the person has typed.
     pub notes: String,
-    /// The time for which the question was in sight without its answer.
+    /// The time for which the question was shown before its answer was revealed.
     pub used_ms: u64,
     /// Whether the model answer is shown.
     pub revealed: bool,
-    /// For *true or false?*: what the person has chosen.
+    /// The person's choice, for a true-or-false statement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guess: Option<bool>,
-    /// What the person has ticked.
+    /// The points of the model answer that the person has ticked.
     #[serde(skip)]
     pub points: MadePoints,
 }
 
 impl OpenCard {
-    /// The used time, rounded to whole seconds.
+    /// Returns the time spent on the question, rounded to whole seconds.
     #[must_use]
     pub fn used_seconds(&self) -> u64 {
         self.used_ms.saturating_add(500) / 1000
@@ -55,17 +57,17 @@ impl OpenCard {
 /// A person's progress. Browsers keep it as JSON, so the names of its fields must not change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PracticeMemory {
-    /// The choices for the next round.
+    /// The options for the next round.
     pub options: RoundOptions,
-    /// For the id of each answered question: how often it must still be known.
+    /// The number of right answers still needed, by the id of each answered question.
     owed: BTreeMap<String, u32>,
     round: Option<Round>,
     card: OpenCard,
 }
 
 impl PracticeMemory {
-    /// Reads what [`PracticeMemory::to_json`] has written. A damaged field gets its usual value, and the others stay.
-    /// Questions that no longer exist are left out.
+    /// Reads what [`PracticeMemory::to_json`] has written. A corrupt field gets its default value, and the others are
+    /// kept. Questions that no longer exist are left out.
     #[must_use]
     pub fn from_json(text: &str, bank: &QuestionBank) -> Self {
         let stored: Value = serde_json::from_str(text).unwrap_or_default();
@@ -92,7 +94,7 @@ impl PracticeMemory {
         }
     }
 
-    /// The text that a browser keeps.
+    /// Serialises the progress for the browser's storage.
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::json!(self).to_string()
@@ -119,7 +121,7 @@ impl PracticeMemory {
         !self.owed.is_empty()
     }
 
-    /// The ids of the questions that have to come back.
+    /// Returns the ids of the missed questions, which have to be repeated.
     pub fn missed(&self) -> impl Iterator<Item = &str> {
         self.owed
             .iter()
@@ -133,8 +135,8 @@ impl PracticeMemory {
         self.round.as_ref()
     }
 
-    /// Starts a round with the chosen options. It takes missed questions first, then new ones, then known ones.
-    /// The common questions are the first new ones, and are asked first. The others come in a random order.
+    /// Starts a round with the chosen options. It picks missed questions first, then new ones, then known ones. Common
+    /// questions are preferred among the new ones, and are asked first. The rest come in random order.
     pub fn start_round(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
         let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
         ids.shuffle(random);
@@ -148,8 +150,8 @@ impl PracticeMemory {
         self.start_round_of(ids, random);
     }
 
-    /// Starts a round with one question on each of those lessons, whatever the options are. It takes a missed question
-    /// first, then a new one, and of these one of the lowest level.
+    /// Starts a round with one question on each of `lessons`, ignoring the options. It prefers a missed question, then
+    /// a new one, and among equals the lowest level.
     pub fn start_round_on(&mut self, lessons: &[&str], bank: &QuestionBank, random: &mut impl Rng) {
         let on_lesson = |lesson: &&str| {
             let open = bank
@@ -177,7 +179,7 @@ impl PracticeMemory {
         self.card = OpenCard::default();
     }
 
-    /// The card of the question with that id. It is empty, unless this question was the last open one.
+    /// Returns the flashcard of the question `id`. The card is blank unless this question was the last one open.
     #[must_use]
     pub fn card(&self, id: &str) -> OpenCard {
         if self.card.id == id {
@@ -189,7 +191,8 @@ impl PracticeMemory {
         }
     }
 
-    /// Like [`PracticeMemory::card`], to change it. The card of another question is dropped.
+    /// Returns the flashcard of the question `id` for editing, like [`PracticeMemory::card`]. The card of any other
+    /// question is dropped.
     pub fn card_mut(&mut self, id: &str) -> &mut OpenCard {
         self.card = self.card(id);
         &mut self.card
@@ -202,7 +205,7 @@ impl PracticeMemory {
         card.revealed = true;
     }
 
-    /// Answers a question outside the round.
+    /// Records whether the person knew a question, without advancing the round.
     pub fn answer(&mut self, id: &str, is_known: bool) {
         let owed = self.owed.entry(id.to_owned()).or_default();
         *owed = if is_known {
@@ -220,7 +223,7 @@ impl PracticeMemory {
         }
     }
 
-    /// Forgets all but the options.
+    /// Resets all progress, and keeps only the options.
     pub fn forget(&mut self) {
         self.restore(Self::default());
     }
@@ -242,7 +245,7 @@ fn read_ids(list: &Value, bank: &QuestionBank) -> Vec<String> {
 
 fn read_options(stored: &Value, bank: &QuestionBank) -> RoundOptions {
     let usual = RoundOptions::default();
-    // Earlier versions have stored an empty text for all levels or all subjects.
+    // Earlier versions stored an empty string to mean all levels or all subjects.
     let options = RoundOptions {
         level: read(&stored["level"]),
         subject: read(&stored["subject"]).filter(|id: &String| !id.is_empty()),

@@ -7,15 +7,15 @@ use partitura_console::{Run as TerminalRun, TerminalWindow};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
 
-/// Makes the address that plays a run again, or a sentence on why there is none.
+/// A callback that returns the URL that replays a run, or a message that says why there is none.
 pub type LinkWriter<'w> = &'w dyn Fn(&Playback) -> Result<String, String>;
 
-/// The console of the page. It works on the left run of a [`Playback`], whose time the player lets pass.
+/// The console of the page. It works on the left run of a [`Playback`], and leaves advancing the time to the player.
 #[derive(Default)]
 pub struct PlaybackConsole {
-    /// Takes what the person types. It has an effect at the next [`PlaybackConsole::poll`].
+    /// The terminal window. Typed input takes effect at the next [`PlaybackConsole::poll`].
     pub window: TerminalWindow,
-    /// The run as the running command last saw it.
+    /// The time and the plan of the run when the running command was last polled; `None` if no command is running.
     seen: Option<(Micros, Plan)>,
     is_interrupted: bool,
 }
@@ -27,12 +27,12 @@ pub struct ConsoleEffects {
     pub has_printed: bool,
     /// Whether a command has added an action to the run.
     pub has_acted: bool,
-    /// The topic and the group that a command is about, if the picture shows others.
+    /// The topic and the group that a command refers to, if the picture shows different ones.
     pub wanted: Option<Selection>,
 }
 
 impl PlaybackConsole {
-    /// Ctrl-C, at the next poll.
+    /// Sends Ctrl-C, which takes effect at the next poll.
     pub fn interrupt(&mut self) {
         self.is_interrupted = true;
     }
@@ -43,9 +43,10 @@ impl PlaybackConsole {
         self.is_interrupted || self.window.terminal.is_running() || self.window.terminal.is_busy()
     }
 
-    /// Does all that is possible at this moment, and nothing on the way to another moment.
+    /// Lets the terminal do all that it can at the current time. Does nothing during a seek.
     ///
-    /// A command ends if its run has gone back in time, or if what the command has seen is no longer its past.
+    /// A running command is abandoned if the run has gone back in time, or if the history that the command has seen has
+    /// changed.
     pub fn poll(&mut self, playback: &mut Playback, link: LinkWriter) -> ConsoleEffects {
         if playback.seek().is_some() {
             return ConsoleEffects::default();

@@ -1,10 +1,10 @@
-//! Lessons of one's own in links: a file, or a run with a title and a task.
+//! Custom lessons in links: a scenario file, or a run with a title and a task.
 
 use super::{Link, versus, write};
 use partitura_lesson::{Scenario, ScenarioErrors};
 use std::rc::Rc;
 
-/// What a run starts from, if that is not a built-in lesson as it comes.
+/// The starting point of a run that is not a plain built-in lesson: a scenario file, a handout with a task, or both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Origin {
     /// The scenario that is played. It includes the changes that came with the task.
@@ -17,10 +17,10 @@ pub struct Origin {
     pub(super) given: String,
 }
 
-/// The words of a handout. Both are plain text, and may be empty.
+/// The title and the instructions of a handout. Both are plain text, and may be empty.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Task {
-    /// Replaces the title of the lesson.
+    /// The title that replaces the lesson's own.
     pub title: String,
     /// The text that is shown beside the run.
     pub text: String,
@@ -34,7 +34,7 @@ impl Task {
 }
 
 impl Origin {
-    /// Reads a scenario's file, or returns its mistakes.
+    /// Parses a scenario file, or returns its errors.
     pub fn from_file(text: &str) -> Result<Self, ScenarioErrors> {
         Ok(Self {
             file: Some(text.into()),
@@ -59,10 +59,10 @@ impl Origin {
 }
 
 impl Link {
-    /// The scenario that the settings and actions of the link apply to.
+    /// Returns the scenario that the settings and actions of the link apply to.
     ///
     /// # Panics
-    /// In a browser, if its [scenario](Link::scenario_of) is not there.
+    /// In a browser, if its [scenario](Link::scenario_of) has not been loaded.
     #[must_use]
     pub fn lesson(&self) -> Rc<Scenario> {
         if let Some(origin) = &self.origin {
@@ -72,12 +72,12 @@ impl Link {
         Rc::new(scenario.expect("invariant scenario-is-valid: the scenario of a link is there"))
     }
 
-    /// Gives the run a task. Its changes become a part of its scenario: they are not those of the reader, who can
-    /// return to them. A lesson that was changed loses its steps.
+    /// Turns the link into a handout with `task`. The link's changes become part of its scenario, so they are the
+    /// baseline that the reader can return to. A lesson that was changed loses its steps.
     ///
     /// # Errors
     ///
-    /// A message if the actions are not possible as a script. The link stays as it is.
+    /// If the actions cannot be written as a script. The link is then unchanged.
     pub fn hand_out(&mut self, task: Task) -> Result<(), String> {
         let mut origin = Origin::from_scenario(self.lesson());
         if let Some(before) = &self.origin {
@@ -89,7 +89,7 @@ impl Link {
             .as_ref()
             .map(|right| versus::added(&self.actions, &right.actions));
         if only_right == Some(None) {
-            // A script is for both runs, and the right one lacks some of these actions.
+            // A script would apply to both runs, but the right run lacks some of these actions.
             given.actions.clear();
         }
         let changes = write::changes(&given, origin.scenario.setup.seed);

@@ -3,7 +3,7 @@
 use super::moment;
 use crate::link::ControlUse;
 
-/// Reads `12.350`, or `12.350,3` for the third value.
+/// Parses the use of a control: a time in seconds such as `12.350`, or `12.350,3` if the third value was chosen.
 pub(super) fn read(text: &str) -> Result<ControlUse, String> {
     let (at, number) = text
         .split_once(',')

@@ -75,14 +75,14 @@ struct LinkReader {
     seed: Option<u64>,
     /// The changes of the right run, if the link has a right run.
     right: Option<Right>,
-    /// The record that the user follows.
+    /// The name of the record that the *Retries* view follows; empty for none.
     record: String,
     /// The number of titles and tasks so far.
     tasks: usize,
     problems: Vec<LinkProblem>,
 }
 
-/// The parts of the link about the right run.
+/// The parts of a link that describe the right run of a comparison.
 #[derive(Default)]
 struct Right {
     seed: Option<u64>,
@@ -123,7 +123,8 @@ fn built_in_ids() -> impl Iterator<Item = &'static str> + Clone {
     BUILT_IN.iter().chain(&CHALLENGES).map(|(id, _)| *id)
 }
 
-/// The parts of a link as text. A packed link that is damaged has none.
+/// Returns the parts of a link as plain text, decompressed if necessary. Returns an empty string for a damaged
+/// compressed link.
 pub(super) fn plain_parts(fragment: &str) -> String {
     let fragment = fragment.trim();
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
@@ -204,11 +205,11 @@ impl LinkReader {
         let parts = parts.split(';').zip(first..);
         let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
         if let Err(problem) = self.file(&parts) {
-            // The other parts mean nothing without it.
+            // The other parts are meaningless without the file.
             return self.tell(problem);
         }
         for parts in parts.split_inclusive(own::is_task) {
-            // Actions need the ids, and may come first.
+            // Actions need the broker ids, and may come before `broker.ids` in the link.
             let ids = parts
                 .iter()
                 .rev()
@@ -322,7 +323,8 @@ impl LinkReader {
         self.once(name)
     }
 
-    /// Takes the seed, the settings that agree, and the actions that are possible with them.
+    /// Applies the parsed changes to the link: the seed, the settings that are compatible, and the actions that are
+    /// possible with them.
     fn change(&mut self, scenario: Rc<Scenario>) {
         self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
         let (settings, problems) =
@@ -426,7 +428,7 @@ impl LinkReader {
     }
 }
 
-/// Adds a setting. The last value counts.
+/// Adds a setting to `chosen`, replacing any earlier value of it.
 fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Result<(), String> {
     if !name.contains('/') && Setting::find(name).is_none() {
         let known = Setting::all().map(|setting| setting.name).chain(NAMES);
@@ -444,7 +446,7 @@ fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Resu
     Ok(())
 }
 
-/// Adds an action.
+/// Parses an action and its time, and adds it to `wanted`.
 fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
     if wanted.len() == Plan::MAX_ACTIONS {
         return Err(format!(
@@ -484,7 +486,8 @@ fn moment(seconds: &str) -> Result<Micros, String> {
     }
 }
 
-/// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
+/// Parses an action of a link, such as `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal` or
+/// `send-to:3:match-7:Goal`.
 pub fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
     if let Some((name, rest)) = action.split_once('/')
         && !name.contains(':')

@@ -1,17 +1,18 @@
-//! Reads the parts that make a lesson one's own: `file`, `title` and `task`.
+//! Parses the link parts of a custom lesson: `file`, `title` and `task`.
 
 use super::{LinkReader, Part, decoded};
 use crate::link::{Link, LinkProblem, Origin, Task};
 use std::rc::Rc;
 
-/// A handout that is changed and handed out again gets one more title. Each one copies the scenario.
+/// The maximum number of titles and tasks in a link. A handout gets one more title each time it is changed and shared
+/// again, and parsing each one clones the scenario.
 const MAX_TASKS: usize = 40;
 
 pub(super) fn is_task(part: &Part) -> bool {
     part.text.starts_with("title=") || part.text.starts_with("task=")
 }
 
-/// Reads parts of which the first is `file=…`.
+/// Parses uncompressed link parts, the first of which is `file=…`. Fails with the first problem.
 pub(in crate::link) fn read_unpacked(parts: &str) -> Result<Link, LinkProblem> {
     let (file, rest) = parts.split_once(';').unwrap_or((parts, ""));
     let origin = read_file(1, file.strip_prefix("file=").unwrap_or_default())?;
@@ -28,7 +29,7 @@ fn read_file(number: usize, encoded: &str) -> Result<Origin, LinkProblem> {
 }
 
 impl LinkReader {
-    /// Takes the last file among the parts as the scenario.
+    /// Uses the last `file` part, if any, as the link's scenario.
     pub(super) fn file(&mut self, parts: &[Part]) -> Result<(), LinkProblem> {
         let Some((part, text)) = parts
             .iter()

@@ -10,13 +10,15 @@ use partitura_engine::sim::Command;
 use partitura_lesson::{Control, ControlChange, ControlEffect, ControlKind, ControlValue};
 use tiny_sort::stable::sort_by_key;
 
-/// With more actions, the next use starts from the story again. So the link stays short enough.
+/// Once a plan has this many actions, the next use of a control starts from the unchanged lesson again, to keep the
+/// link short enough.
 const MAX_ACTIONS: usize = Plan::MAX_ACTIONS / 2;
-/// A replay of about 50,000 inputs is shown at once. Frames play a longer one.
+/// The number of slices of a replay that are played at once: about 50,000 inputs. Later frames play the rest.
 const SLICES_AT_ONCE: u32 = 200;
 
 impl Playback {
-    /// On an error, nothing has changed.
+    /// Applies an input to the open step's control, as live commands or by starting a replay. On an error, nothing has
+    /// changed.
     pub(super) fn apply_control(&mut self, input: &ControlInput) -> Result<(), String> {
         let scenario = self.run().scenario().clone();
         let step = &scenario.steps[self.step];
@@ -45,7 +47,7 @@ impl Playback {
 
         let mut plan = start_us.map_or_else(|| run.plan().clone(), |_| Plan::new(scenario.clone()));
         plan.actions.retain(|action| action.at_us <= used.at_us);
-        // A clip that is played again keeps its own events.
+        // A clip that is replayed keeps its own scripted commands.
         let hold_us = control.from_us.map_or(used.at_us, |_| step.until_us());
         if plan.has_more_script(hold_us) {
             plan.actions.push(Action {
@@ -115,7 +117,7 @@ impl Run {
         }
     }
 
-    /// A setting without a name in front is for the topic or the group that is shown.
+    /// Scopes a setting that names no topic or group to the one that is shown.
     fn scoped_if_plain(&self, setting: &ScopedSetting) -> ScopedSetting {
         match setting.of {
             Some(_) => setting.clone(),
@@ -127,8 +129,8 @@ impl Run {
         u16::try_from(self.focus().view().partitions.len()).unwrap_or(u16::MAX)
     }
 
-    /// The index of the value that the run has now. An action leaves no value behind, so the first value counts as
-    /// that of the story if it is an action.
+    /// Returns the index of the control value that matches the run's current settings. If none does, assumes the first
+    /// value if that only has actions, because an action leaves no setting to compare. Otherwise returns `None`.
     pub(super) fn value_among(&self, values: &[ControlValue]) -> Option<usize> {
         let partitions = std::cell::LazyCell::new(|| self.partition_count());
         let is_set = |effect: &ControlEffect| match effect {

@@ -1,7 +1,8 @@
-//! The control of the open step. Its changes are part of the lesson: they last until another step opens.
+//! The interactive control of the open lesson step. The control's changes are part of the lesson, and last until
+//! another step opens.
 //!
-//! A change that the running world can take is an action at this moment. For any other, a second run is played out of
-//! sight, and takes the place of the first when it has reached the moment. So the picture is never empty.
+//! A change that the running world can take becomes an action at the current time. For any other, a second run is
+//! played in the background, and replaces the first once it has caught up. So the picture is never empty.
 
 mod change;
 
@@ -13,19 +14,20 @@ use crate::projections::traffic::NamedRecord;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Control, ControlCounts, ControlKind, Outcome};
 
-/// A use, with the counts at its moment once the run has been there.
+/// A use of a step's control, with the baseline counts at that time once the run has reached it.
 pub(super) type CountedUse = (ControlUse, Option<ControlCounts>);
 
 /// The control of the open step, as the reader has left it.
 #[derive(Default)]
 pub(super) struct ControlState {
-    /// `Some` while all changes of the run are those of the control.
+    /// The last use of the control; `Some` only while all changes of the run come from the control.
     pub(super) used: Option<CountedUse>,
-    /// An input that has come too soon after the one before, or during a jump. A later one replaces it.
+    /// An input that is deferred because it came too soon after the previous one, or during a seek. A later input
+    /// replaces it.
     waiting: Option<ControlInput>,
-    /// The run that is played out of sight.
+    /// The run that is replayed in the background, and the use of the control that it applies.
     replay: Option<(Box<Run>, ControlUse)>,
-    /// The wall clock at the last frame, and at the last change.
+    /// The wall-clock time of the last frame. `changed_us` is that of the last change.
     wall_us: u64,
     changed_us: Option<u64>,
     /// Whether no frame has followed the last change. A paused page has no frames, so `wall_us` may be old then.
@@ -33,7 +35,7 @@ pub(super) struct ControlState {
 }
 
 impl ControlState {
-    /// A drag makes at most one change in this time, so that the run does not fill up with actions.
+    /// The minimum wall-clock time between two changes of a drag, so that the run does not fill up with actions.
     const SPACING_US: u64 = 200_000;
     /// Values that follow each other within this time are undone together.
     const GESTURE_US: u64 = 1_500_000;
@@ -91,7 +93,8 @@ impl Playback {
         }
     }
 
-    /// The outcomes that hold now. There are none until the change has had its time.
+    /// Returns the control's outcomes that are true now. There are none until the control's `after_us` has passed since
+    /// its last use.
     pub fn control_outcomes(&self) -> Vec<&Outcome> {
         let state = &self.control;
         let is_settled = state.waiting.is_none() && state.replay.is_none();
@@ -105,7 +108,8 @@ impl Playback {
         }
     }
 
-    /// Takes the changes of a link as those of the open step's control. Without a control, they stay other changes.
+    /// Attributes the changes in a link to the open step's control. If the step has no such control, they remain
+    /// ordinary changes.
     #[must_use]
     pub fn with_control(mut self, used: Option<ControlUse>) -> Self {
         let control = self.step().and_then(|step| step.control.as_ref());
@@ -142,7 +146,8 @@ impl Playback {
         self.seek.is_some() || is_value(input) && self.control.has_changed_within(ControlState::SPACING_US)
     }
 
-    /// Does the control's part of a frame. Returns whether a replay has taken the frame.
+    /// Handles the control's deferred input and background replay for one frame. Returns whether the replay has used up
+    /// the frame.
     pub(super) fn control_frame(&mut self, wall_us: u64, may_go_on: impl FnMut() -> bool) -> bool {
         self.control.wall_us = wall_us;
         if std::mem::take(&mut self.control.is_unstamped) {
@@ -159,7 +164,7 @@ impl Playback {
         is_replaying
     }
 
-    /// Plays the run that is out of sight, and shows it if it has arrived.
+    /// Advances the background replay, and puts it on the screen once it has caught up.
     fn continue_replay(&mut self, may_go_on: impl FnMut() -> bool) {
         let has_arrived = |(run, used): &mut (Box<Run>, ControlUse)| run.advance_to(used.at_us, may_go_on);
         if let Some((run, used)) = self.control.replay.take_if(has_arrived) {
@@ -169,7 +174,7 @@ impl Playback {
         }
     }
 
-    /// Plays on from a use whose change is in the run.
+    /// Records a use of the control whose change is now in the run, and plays on at the control's speed.
     fn watch_use(&mut self, used: ControlUse) {
         self.control.used = Some((used, None));
         self.count_control();
@@ -180,7 +185,7 @@ impl Playback {
         self.play_controlled();
     }
 
-    /// Plays for as long as the control says.
+    /// Plays for the control's `run_us`, and then pauses.
     pub(super) fn play_controlled(&mut self) {
         self.pause_at = self.control().map(|control| self.moment() + control.run_us);
         if !self.is_playing() {
@@ -188,13 +193,13 @@ impl Playback {
         }
     }
 
-    /// The moment of the last use, if the run has yet to be counted there.
+    /// The time of the control's last use, if the baseline counts have yet to be recorded there.
     pub(super) fn uncounted_use(&self) -> Option<Micros> {
         let (used, counts) = self.control.used.as_ref()?;
         (counts.is_none() && self.now() <= used.at_us).then_some(used.at_us)
     }
 
-    /// Notes the counts from which the control's metric and outcomes count.
+    /// Records the baseline counts for the control's metric and outcomes.
     pub(super) fn count_control(&mut self) {
         let control = self.step().and_then(|step| step.control.as_ref());
         let now = control.map(|control| control.counts(self.run().world()));
@@ -203,7 +208,7 @@ impl Playback {
         }
     }
 
-    /// Takes the changes of the control back, if there are any. The run is at its start then.
+    /// Reverts the control's changes, if there are any, which restarts the run.
     pub(super) fn take_control_back(&mut self) {
         self.control.cancel();
         if self.control.used.take().is_some() {

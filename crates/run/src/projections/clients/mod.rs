@@ -1,6 +1,6 @@
-//! What the clients of all topics have sent and read lately, for the view *Clients*.
+//! Tracks what the clients of all topics have recently sent and read, for the view *Clients*.
 //!
-//! All of it is counted from the events of the run, and bounded.
+//! All data comes from the events of the run, and is bounded in size.
 
 mod transactions;
 mod transfers;
@@ -12,32 +12,32 @@ use partitura_engine::base::{Micros, NodeId, ShortMap, grown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 
-/// The recent past of the clients.
+/// The recent transfers, transactions and latencies of the clients.
 #[derive(Debug, Clone, Default)]
 pub struct ClientActivity {
-    /// By sender and receiver.
+    /// The recent transfers of records, by sender and receiver.
     transfers: ShortMap<(NodeId, NodeId), Transfers>,
-    /// By the number of the producer; `None` for one without transactions.
+    /// The transaction history of each producer, by producer number. `None` for a non-transactional producer.
     transactions: Vec<Option<TransactionHistory>>,
-    /// By the number of the consumer: when it processed its last record, and the latency of that.
+    /// The processing time and the latency of each consumer's last record, by consumer number.
     latencies_us: Vec<Option<(Micros, Micros)>>,
 }
 
 impl ClientActivity {
-    /// Each sender and receiver that records have ever travelled between.
+    /// Returns the sender, the receiver and the recent transfers of each pair of nodes that has ever exchanged records.
     pub fn transfers(&self) -> impl Iterator<Item = (NodeId, NodeId, &Transfers)> {
         self.transfers
             .iter()
             .map(|((from, to), transfers)| (*from, *to, transfers))
     }
 
-    /// The transactions of the producer with that number; `None` before it has taken a transactional id.
+    /// Returns the transaction history of a producer, or `None` if it has not initialised a transactional id.
     pub fn transactions(&self, producer: u8) -> Option<&TransactionHistory> {
         self.transactions.get(usize::from(producer))?.as_ref()
     }
 
-    /// The time from `send()` to the end of processing, of the last record of that consumer. `None` if that was
-    /// more than [`Transfers::KEPT_US`] ago.
+    /// Returns the latency of the consumer's last record, from `send()` to the end of processing. `None` if the
+    /// consumer has processed no record within [`Transfers::KEPT_US`].
     pub fn last_latency_us(&self, consumer: u8, now: Micros) -> Option<Micros> {
         let (at_us, latency_us) = (*self.latencies_us.get(usize::from(consumer))?)?;
         (now < at_us + Transfers::KEPT_US).then_some(latency_us)

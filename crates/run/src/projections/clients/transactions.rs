@@ -4,7 +4,7 @@ use partitura_engine::base::{ErrorCode, Micros, ProducerId};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::VecDeque;
 
-/// The most entries of each list.
+/// The maximum length of each list in a transaction history.
 const MAX: usize = 160;
 
 /// How a transaction has ended.
@@ -12,38 +12,39 @@ const MAX: usize = 160;
 pub enum TransactionOutcome {
     /// `commitTransaction()` has returned.
     Committed,
-    /// The application has aborted it.
+    /// The application aborted the transaction.
     Aborted,
-    /// A call has thrown.
+    /// A call to the producer threw an exception.
     Failed,
 }
 
 /// A transaction with at least one record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TransactionSpan {
-    /// Time of its first record.
+    /// When the transaction's first record was sent.
     pub from_us: Micros,
-    /// The transaction's end; `None` while it is open.
+    /// The end time and the outcome of the transaction, or `None` while it is open.
     pub end: Option<(Micros, TransactionOutcome)>,
 }
 
 /// `initTransactions()` has given the producer the newest epoch of a transactional id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct IdTaken {
-    /// When it got the epoch.
+    /// When the producer got the epoch.
     pub at_us: Micros,
-    /// Producers with the same transactional id get the same producer id.
+    /// The assigned producer id, which is the same for all producers with the same transactional id.
     pub producer_id: ProducerId,
 }
 
-/// The recent past of a producer with transactions, the oldest first.
+/// The recent history of a transactional producer, oldest first.
 #[derive(Debug, Clone, Default)]
 pub struct TransactionHistory {
     /// The producer's transactions.
     pub spans: VecDeque<TransactionSpan>,
-    /// The times at which it has taken its id.
+    /// The recent epochs that the producer got from `initTransactions()`.
     pub taken: VecDeque<IdTaken>,
-    /// Whether a call has thrown, and none has returned since. Records sent meanwhile begin no transaction.
+    /// Whether a call to the producer has thrown, and none has succeeded since. Records sent meanwhile start no
+    /// transaction.
     has_failed: bool,
 }
 

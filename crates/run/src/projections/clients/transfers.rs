@@ -1,4 +1,4 @@
-//! The messages with records from one node to another.
+//! Tracks the bytes that one node sends to another in messages that carry records.
 
 use partitura_engine::base::Micros;
 use std::collections::VecDeque;
@@ -6,12 +6,12 @@ use std::collections::VecDeque;
 /// Messages within this time count as one transfer.
 const TOGETHER_US: Micros = 100_000;
 
-/// The transfers of the last [`Transfers::KEPT_US`]: when each began, and its bytes.
+/// The start time and the bytes of each transfer between two nodes in the last [`Transfers::KEPT_US`].
 #[derive(Debug, Clone, Default)]
 pub struct Transfers(VecDeque<(Micros, u64)>);
 
 impl Transfers {
-    /// The time over which a rate is taken. A throttled client can be silent for seconds.
+    /// The window over which the throughput is measured. A throttled client can be silent for seconds.
     pub const KEPT_US: Micros = 3_000_000;
 
     pub(super) fn add(&mut self, at_us: Micros, bytes: u32) {
@@ -33,7 +33,7 @@ impl Transfers {
         aged.filter(move |(age_us, _)| *age_us < within_us)
     }
 
-    /// Bytes per second of virtual time.
+    /// Returns the throughput in bytes per second of virtual time.
     pub fn bytes_per_s(&self, now: Micros) -> u64 {
         let bytes: u64 = self.recent(now, Self::KEPT_US).map(|(_, bytes)| bytes).sum();
         bytes * 1_000_000 / Self::KEPT_US

@@ -1,6 +1,6 @@
-//! How records move between all parts of a run, for the map of the view *System*.
+//! Tracks how records move between all parts of a run, for the map in the view *System*.
 //!
-//! All of it is counted from the events of the run, and bounded.
+//! All data comes from the events of the run, and is bounded in size.
 
 mod passage;
 mod trails;
@@ -16,18 +16,18 @@ use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact, Region};
 use std::collections::BTreeMap;
 
-/// Who writes a partition, or reads it. An application has the place of its group in the setup.
+/// A writer or a reader of a partition. An application is identified by the index of its group in the setup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Party {
     /// The producers of the topic.
     Producers,
     /// The producers of an application: for its output, its retries and its dead letters.
     Output(usize),
-    /// A system around Kafka that writes.
+    /// An external system that writes to Kafka.
     System(System),
     /// The consumers of an application.
     Group(usize),
-    /// The members of a share group, by its place among the share groups.
+    /// The members of a share group, identified by its index among the share groups.
     ShareGroup(u8),
 }
 
@@ -47,21 +47,23 @@ impl Party {
 /// The movement of records in one region.
 #[derive(Debug, Clone, Default)]
 pub struct RegionTraffic {
-    /// By topic and partition.
+    /// The flow of records of each writer and reader, by topic and partition.
     partitions: Vec<Vec<Vec<(Party, Passage)>>>,
-    /// By topic and partition: since when records are sent, and none is stored.
+    /// The time of the first `send()` since the leader's last append, by topic and partition.
     unstored_since_us: Vec<Vec<Option<Micros>>>,
-    /// What the database commits, Connect reads from it, and the consumers of other brokers process.
+    /// The records that the database commits, that Connect reads from it, and that the consumers of other brokers
+    /// process.
     systems: Vec<(System, Passage)>,
-    /// For applications that count: the records about each subject that they have processed, each only once.
+    /// The number of distinct records processed, by application and subject. Only for applications that count records.
     counted: BTreeMap<(usize, KeyId), u32>,
 }
 
 impl RegionTraffic {
-    /// The subjects whose right counts are kept, for all applications together.
+    /// The maximum number of subjects whose expected counts are kept, across all applications.
     const MAX_COUNTED: usize = 256;
 
-    /// The records that a party has written to a partition, or read from it.
+    /// Returns the flow of records that `party` has written to or read from the partition, or `None` if there were
+    /// none.
     pub fn passage(&self, party: Party, partition: PartitionId) -> Option<&Passage> {
         let parties = self.of_topic(partition.topic).get(usize::from(partition.index))?;
         parties
@@ -70,13 +72,15 @@ impl RegionTraffic {
             .map(|(_, passage)| passage)
     }
 
-    /// The records that a party has written or read, for each partition of a topic that it has used.
+    /// Returns the partition index and the flow of records for each partition of `topic` that `party` has written or
+    /// read.
     pub fn passages(&self, party: Party, topic: TopicId) -> impl Iterator<Item = (u16, &Passage)> {
         let indexes = (0..).take(self.of_topic(topic).len());
         indexes.filter_map(move |index| Some((index, self.passage(party, topic.partition_at(index))?)))
     }
 
-    /// When the first record was sent to the partition since its leader has last stored one; `None` if none was.
+    /// Returns the time of the first `send()` to the partition since its leader's last append, or `None` if there was
+    /// none.
     pub fn unstored_since_us(&self, partition: PartitionId) -> Option<Micros> {
         let topic = self.unstored_since_us.get(usize::from(partition.topic.0))?;
         *topic.get(usize::from(partition.index))?
@@ -91,7 +95,7 @@ impl RegionTraffic {
             .map(|(_, passage)| passage)
     }
 
-    /// What the counts of an application should be: each subject, with the number of its records.
+    /// Returns the correct result for an application that counts: each subject with its number of distinct records.
     pub fn right_counts(&self, application: usize) -> impl Iterator<Item = (KeyId, u32)> {
         let own = self.counted.iter().filter(move |((of, _), _)| *of == application);
         own.map(|((_, subject), count)| (*subject, *count))
@@ -115,7 +119,7 @@ impl RegionTraffic {
         )
     }
 
-    /// Counts the event, and returns the record and its hop, if it is one.
+    /// Counts the event. Returns the record and its hop if the event is a step on a record's path.
     #[inline]
     fn absorb(&mut self, event: &Event, world: &World) -> Option<(RecordId, Hop)> {
         match event.fact {
@@ -232,7 +236,7 @@ fn entry<K: PartialEq>(list: &mut Vec<(K, Passage)>, key: K) -> &mut Passage {
 /// The movement of records in the whole run.
 #[derive(Debug, Clone, Default)]
 pub struct SystemTraffic {
-    /// The ways of the records of the story.
+    /// The paths of the records that the lesson highlights or the user follows.
     pub trails: Trails,
     east: RegionTraffic,
     west: RegionTraffic,
@@ -240,7 +244,7 @@ pub struct SystemTraffic {
 }
 
 impl SystemTraffic {
-    /// A run with one region has only east.
+    /// Returns the traffic of a region. In a run with one region, all traffic is in the east.
     pub fn of(&self, region: Region) -> &RegionTraffic {
         if region == Region::West { &self.west } else { &self.east }
     }
@@ -258,7 +262,7 @@ impl SystemTraffic {
         }
     }
 
-    /// Counts the records that a real member of a group has fetched.
+    /// Counts the records that a real client has fetched as a member of a group.
     pub(super) fn fetched(&mut self, event: &Event, fetch: &Fetch, world: &World) {
         let passage = self.east.passage_mut(Party::Group(fetch.group), fetch.partition);
         for (offset, id, _) in fetch.records(world) {
@@ -267,7 +271,7 @@ impl SystemTraffic {
         }
     }
 
-    /// West is a world of its own, with its own events.
+    /// Processes the new events of the west region, which is a separate `World` with its own trace.
     pub(super) fn absorb_west(&mut self, east: &World) {
         let Some(west) = east.region(Region::West) else { return };
         for event in west.trace().since(self.absorbed_in_west) {

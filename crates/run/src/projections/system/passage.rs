@@ -1,29 +1,31 @@
-//! The records that pass one place: their rate, and some of the last ones.
+//! Measures the flow of records at one point in the system: the rate, and samples of recent records.
 
 use crate::projections::traffic::{Meter, RecordId};
 use partitura_engine::base::{Micros, Offset};
 use std::collections::VecDeque;
 
-/// The records that pass one place.
+/// The flow of records at one point in the system: the rate, and samples of recent records.
 #[derive(Debug, Clone, Default)]
 pub struct Passage {
     meter: Meter<1_000>,
-    /// For each length of [`Self::SLOT_BITS`], the first record of each of the last slots of time.
+    /// The first record of each recent time slot, for each slot length in [`Self::SLOT_BITS`].
     samples: [VecDeque<(Micros, RecordId)>; Self::SLOT_BITS.len()],
     reached: Offset,
 }
 
 impl Passage {
-    /// The slots are 8 ms to 1 s long, so that a picture finds enough records at any speed.
+    /// The lengths of the time slots, as powers of two in microseconds. They range from 8 ms to 1 s, so that a picture
+    /// finds enough records at any speed.
     const SLOT_BITS: [u32; 4] = [13, 16, 18, 20];
     const KEPT: usize = 32;
 
-    /// Records per second of virtual time. It is 0 when the records have stopped.
+    /// Returns the rate in records per second of virtual time, or 0 if the flow has stopped.
     pub fn per_s(&self, now: Micros) -> f64 {
         self.meter.per_s(now)
     }
 
-    /// Some of the records since that moment, each with its time, the newest first. There may be older ones at the end.
+    /// Returns samples of the records since `from_us`, each with its time, newest first. Older samples may follow at
+    /// the end.
     pub fn since(&self, from_us: Micros) -> impl Iterator<Item = (Micros, RecordId)> {
         let [finer @ .., coarsest] = &self.samples;
         let reaches_back =
@@ -37,12 +39,12 @@ impl Passage {
             .copied()
     }
 
-    /// For a reader, the offset after the highest one that it has passed.
+    /// The offset after the highest one that the reader has consumed.
     pub fn reached(&self) -> Offset {
         self.reached
     }
 
-    /// Returns whether a reader passes that offset for the first time.
+    /// Records that the reader has consumed `offset`. Returns whether it got that far for the first time.
     pub(super) fn reach(&mut self, offset: Offset) -> bool {
         let is_new = offset >= self.reached;
         self.reached = self.reached.max(offset + 1);

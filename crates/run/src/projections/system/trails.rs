@@ -1,4 +1,4 @@
-//! The way of a named record through all parts of a run.
+//! Tracks the path of selected records through all parts of a run.
 
 use super::Party;
 use crate::RecordName;
@@ -8,31 +8,31 @@ use partitura_engine::log::LogEntry;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact, Region};
 
-/// A thing that has happened to a record.
+/// One step on the path of a record through the system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hop {
     /// The record was sent to the partition.
     Sent(Party, PartitionId),
-    /// The partition's leader has it, at that offset.
+    /// The partition's leader has appended the record at this offset.
     Stored(PartitionId, Offset),
     /// A consumer has read the record from the partition, and is done with it.
     Read(Party, NodeId, PartitionId),
-    /// The application could not process it.
+    /// The application with this index failed to process the record.
     Failed(usize),
-    /// The service, the database, Connect, or a consumer of another broker has had it.
+    /// The record reached the service, the database, Connect, or a consumer of another broker.
     Reached(System),
 }
 
-/// A record, and how far it has come.
+/// The path that one record has taken so far.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Trail {
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
-    /// Each hop once, the oldest first.
+    /// The record's hops without duplicates, oldest first.
     pub hops: Vec<(Region, Hop)>,
 }
 
-/// The trails of the records that a lesson points at, and of the one that a person follows.
+/// The paths of the records that a lesson highlights, and of the record that the user follows.
 #[derive(Debug, Clone, Default)]
 pub struct Trails {
     story: Vec<Trail>,
@@ -44,27 +44,28 @@ pub struct Trails {
 impl Trails {
     const MAX_HOPS: usize = 96;
 
-    /// The trail of a record, if it has one.
+    /// Returns the path of a record, or `None` if the record is not tracked.
     pub fn of(&self, id: RecordId) -> Option<&Trail> {
         self.story.iter().chain(&self.followed).find(|trail| trail.id == id)
     }
 
-    /// The record that a person follows.
+    /// The record that the user follows.
     pub fn followed(&self) -> Option<RecordId> {
         self.followed.as_ref().map(|trail| trail.id)
     }
 
-    /// Whether a person waits for a record to follow.
+    /// Whether the user is waiting for the next record of a topic, to follow it.
     pub fn is_awaiting(&self) -> bool {
         self.awaited.is_some()
     }
 
-    /// Follows the next record of that topic, in place of the one before.
+    /// Stops following the current record, and follows the next record of `topic` instead.
     pub(crate) fn follow_next(&mut self, topic: &str) {
         (self.followed, self.awaited) = (None, Some(topic.to_owned()));
     }
 
-    /// A key that is not known yet gets its trail later.
+    /// Starts a trail for each record that the lesson highlights. A record whose key is not in the dictionary yet gets
+    /// its trail in a later call.
     pub(in crate::projections) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
         for id in story
             .iter()
@@ -82,7 +83,8 @@ impl Trails {
     }
 
     pub(super) fn absorb(&mut self, event: &Event, hop: Option<(RecordId, Hop)>, region: Region, world: &World) {
-        // A record stays the same one in a topic with several sources, where its subject names its source.
+        // In a topic with several sources, a subject also names its source. Strip the source so that the record keeps
+        // its id.
         let original = |(subject, sequence): RecordId| (world.dictionary().original(subject), sequence);
         if let Some((id, hop)) = hop {
             let id = original(id);

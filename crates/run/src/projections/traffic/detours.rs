@@ -7,10 +7,10 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::BTreeMap;
 
-/// A place on the detour.
+/// The topic that a failed record is in: the main topic, a retry topic or the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DetourPlace {
-    /// The topic itself, before the first failure or after a redrive.
+    /// The main topic, before the first failure or after a redrive.
     Main,
     /// The retry topic with that number, from 1.
     Tier(u8),
@@ -18,24 +18,25 @@ pub enum DetourPlace {
     Dead,
 }
 
-/// Where a failed record is.
+/// The current location of a failed record on its way through the retry topics and the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Detour {
-    /// Where it is now.
+    /// The topic that the record is in now.
     pub place: DetourPlace,
-    /// Where it was before.
+    /// The topic that the record was in before.
     pub from: DetourPlace,
-    /// When it was sent from there to here.
+    /// When the record was sent to its current topic.
     pub since_us: Micros,
-    /// The earliest time of its next attempt.
+    /// The earliest time of the next attempt to process the record.
     pub due_us: Micros,
-    /// The record's partition in the topic itself.
+    /// The record's partition in the main topic.
     pub partition: u16,
-    /// The record has not failed itself, but follows an earlier record with its key (`retry.keep.order`).
+    /// Whether the record was diverted only to stay behind an earlier failed record with the same key
+    /// (`retry.keep.order`).
     pub follows: bool,
 }
 
-/// The failed records that are not done with.
+/// The failed records that have not been processed or skipped yet.
 #[derive(Debug, Clone, Default)]
 pub struct Detours {
     records: BTreeMap<RecordId, Detour>,
@@ -43,22 +44,23 @@ pub struct Detours {
 }
 
 impl Detours {
-    /// Further records are not followed until some of these are done with.
+    /// The maximum number of failed records tracked at a time. Further records are ignored.
     pub const MAX: usize = 3_000;
-    /// Of these, the most dead letters. They stay, and must not take the place of all others.
+    /// The maximum number of dead letters among the tracked records. Dead letters stay, so they must not crowd out the
+    /// others.
     const MAX_DEAD: usize = 500;
 
-    /// All of them, by subject and number.
+    /// Returns all tracked records, ordered by subject and sequence number.
     pub fn all(&self) -> impl Iterator<Item = (RecordId, &Detour)> {
         self.records.iter().map(|(id, detour)| (*id, detour))
     }
 
-    /// `None` if the record has not failed, is done with, or is not followed.
+    /// Returns where a failed record is, or `None` if the record has not failed, is finished, or is not tracked.
     pub fn get(&self, id: RecordId) -> Option<&Detour> {
         self.records.get(&id)
     }
 
-    /// Follows a `RecordSentOn`. `is_of_main` says that it was read from the topic itself.
+    /// Tracks the record of a `RecordSentOn` event. `is_of_main` is set if the record was read from the main topic.
     pub(super) fn add(&mut self, event: &Event, is_of_main: bool) {
         let Fact::RecordSentOn {
             partition,
@@ -96,7 +98,8 @@ impl Detours {
         self.records.insert((subject, sequence), detour);
     }
 
-    /// A dead letter that was sent back has arrived in the first retry topic, and not in the topic (`redrive.to`).
+    /// Records that a redriven dead letter has arrived in the first retry topic instead of the main topic
+    /// (`redrive.to`).
     pub(super) fn arrive_in_retry_topic(&mut self, id: RecordId) {
         if let Some(detour) = self
             .records
@@ -107,7 +110,7 @@ impl Detours {
         }
     }
 
-    /// The copy of the record was given up, so the record is where it was before.
+    /// Moves a record back to its previous topic, because the application gave up writing it to the next one.
     pub(super) fn turn_back(&mut self, id: RecordId) {
         if let Some(mut detour) = self.remove(id).filter(|detour| detour.from != DetourPlace::Main) {
             detour.place = detour.from;
@@ -116,7 +119,7 @@ impl Detours {
         }
     }
 
-    /// The record is done with. Returns the retry topic that it was in.
+    /// Stops tracking a finished record. Returns the number of the retry topic that it was in, if any.
     #[inline]
     pub(super) fn end(&mut self, id: RecordId) -> Option<u8> {
         if self.records.is_empty() {

@@ -1,12 +1,12 @@
-//! A rate that follows a change within a few records, and then stays calm.
+//! Measures a rate that reacts to a change within a few records, and is stable otherwise.
 //!
 //! The engine's rates are averages over five seconds, like Kafka's metrics. At a twentieth of the real speed, a picture
 //! would take 100 seconds to follow them.
 
 use partitura_engine::base::Micros;
 
-/// Counts records in a window that is halved whenever it gets too long: at `SHORT_MS`, if it has enough records for a
-/// calm rate.
+/// Measures a record rate over a window that is halved when it gets too long: after `SHORT_MS`, if it holds enough
+/// records for a stable rate.
 #[derive(Debug, Clone, Copy, Default)]
 pub(in crate::projections) struct Meter<const SHORT_MS: u64> {
     records: f32,
@@ -17,16 +17,17 @@ pub(in crate::projections) struct Meter<const SHORT_MS: u64> {
 impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     const SHORT_US: Micros = SHORT_MS * 1_000;
     const ENOUGH: f32 = SHORT_MS as f32 / 5.0;
-    /// It is halved at this length in any case.
+    /// The length at which the window is halved, however few records it holds.
     const LONG_US: Micros = 3 * Self::SHORT_US;
-    /// After a change, the past counts as much as this many records.
+    /// The maximum weight of the earlier records after a change in load, as a number of records.
     const PAST: f32 = 48.0;
-    /// Records come in batches, so a shorter pause means nothing.
+    /// The shortest pause that can count as stopped traffic. Shorter pauses are normal, because records come in
+    /// batches.
     const PAUSE_US: Micros = 600_000;
-    /// One record alone makes no rate.
+    /// The minimum window length while there are few records, because a single record does not define a rate.
     const MIN_SPAN_US: Micros = 1_000_000;
 
-    /// Counts a record. Returns the factor by which the earlier ones have lost weight; mostly 1.
+    /// Counts a record. Returns the factor by which the weight of the earlier records was scaled, which is usually 1.
     #[inline]
     pub(in crate::projections) fn add(&mut self, at_us: Micros) -> f32 {
         let span = at_us - self.since_us.min(at_us);
@@ -34,7 +35,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
             self.since_us = at_us;
             1.0
         } else if self.is_silent(at_us) {
-            // The pause is no part of the new rate.
+            // Exclude the pause from the new rate.
             self.since_us += at_us - self.last_us;
             self.forget(at_us)
         } else if span > Self::LONG_US || span > Self::SHORT_US && self.records > Self::ENOUGH {
@@ -47,7 +48,8 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
         factor
     }
 
-    /// Keeps the rate, but lets the next records decide. Returns the factor by which the earlier ones have lost weight.
+    /// Shrinks the window without changing the rate, so that the next records dominate it. Returns the factor by which
+    /// the weight of the earlier records was scaled.
     pub(super) fn forget(&mut self, now: Micros) -> f32 {
         self.shorten((Self::PAST / self.records).min(1.0), now)
     }
@@ -69,12 +71,12 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
         now.saturating_sub(self.since_us).max(least)
     }
 
-    /// Records per second of virtual time.
+    /// Returns the rate in records per second of virtual time.
     pub(in crate::projections) fn per_s(&self, now: Micros) -> f64 {
         f64::from(self.records) * self.per_record(now)
     }
 
-    /// What one record in the window adds to the rate.
+    /// Returns how much one record in the window adds to the rate, in records per second.
     pub(super) fn per_record(&self, now: Micros) -> f64 {
         if self.is_silent(now) {
             return 0.0;

@@ -1,6 +1,6 @@
-//! How records move from their keys through the partitions to the consumers, for the view *Flow*.
+//! Tracks how records move from their keys through the partitions to the consumers, for the view *Flow*.
 //!
-//! All of it is counted from the events of the run, and bounded.
+//! All data comes from the events of the run, and is bounded in size.
 
 mod detours;
 mod meter;
@@ -25,7 +25,7 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 
-/// A record in all its topics: its subject, and its number within the subject, from 1.
+/// Identifies a record across all topics: its subject, and its sequence number within the subject, from 1.
 pub type RecordId = (KeyId, u32);
 
 /// The movement of the shown topic's records.
@@ -33,24 +33,24 @@ pub type RecordId = (KeyId, u32);
 pub struct Traffic {
     /// Which key goes to which partition, and how often.
     pub routes: Routes,
-    /// Some of the last records that were sent.
+    /// Samples of the recently sent records.
     pub sent: Samples,
-    /// Some of the last records that were processed.
+    /// Samples of the recently processed records.
     pub processed: Samples,
-    /// What each consumer has done.
+    /// The recent records and the throughput of each consumer.
     pub work: Work,
     /// The failed records that are in a retry topic, or dead letters.
     pub detours: Detours,
-    /// The records of the story.
+    /// The records that the lesson highlights, and the most recent records with a text value.
     pub named: NamedRecords,
     /// Whether the service that the application calls is down, so that every attempt fails.
     pub is_service_down: bool,
-    /// By partition: records that were sent, and neither acknowledged nor given up.
+    /// The number of records sent but not yet acknowledged or failed, by partition.
     unanswered: Vec<u64>,
 }
 
 impl Traffic {
-    /// Records for that partition that wait in a producer, or for its broker's answer.
+    /// Returns the number of records for the partition that are buffered in a producer or in flight.
     pub fn unanswered(&self, partition: u16) -> u64 {
         self.unanswered.get(usize::from(partition)).copied().unwrap_or(0)
     }
@@ -60,14 +60,15 @@ impl Traffic {
         (self.work, self.detours, self.processed) = Default::default();
     }
 
-    /// Call this before the events of a moment. `story` has the records that the lesson points at.
+    /// Prepares for the next events, and must be called before they are absorbed. `story` lists the records that the
+    /// lesson highlights.
     pub(super) fn prepare(&mut self, world: Focus, story: &[RecordName]) {
         self.named.expect(story, world.dictionary());
         self.routes.prepare(world);
         self.work.has_workers = world.group().application.workers > 1;
     }
 
-    /// `is_late` says of a processed record that a later one about its subject came first.
+    /// Counts an event. `is_late` is set if the event's record was processed after a later one about the same subject.
     #[inline(never)]
     pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>, is_late: bool) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
@@ -82,7 +83,7 @@ impl Traffic {
                 let sample = Sample::new(event, (subject, sequence), key, partition.index);
                 self.sent.add(sample);
                 self.named.sent(&sample, world);
-                // No broker knows whether a real client still waits for an answer.
+                // No broker knows whether a real client is still waiting for a response.
                 *grown(&mut self.unanswered, partition.index.into()) += u64::from(!event.node.is_external());
             }
             Fact::BatchAcknowledged { partition, records, .. } | Fact::RecordsFailed { partition, records, .. }
@@ -192,7 +193,7 @@ impl Traffic {
         }
     }
 
-    /// Counts the records that a real member of the shown group has fetched.
+    /// Counts the records that a real client has fetched as a member of the shown group.
     pub(super) fn fetched(&mut self, event: &Event, fetch: &Fetch, world: &World) {
         let index = fetch.partition.index;
         for (offset, id, sent_us) in fetch.records(world) {
@@ -200,7 +201,7 @@ impl Traffic {
             record.outcome = Outcome::new(self.work.pass(index, offset), false);
             self.handled(event, Handler::Node(fetch.consumer), record);
         }
-        // Markers and compaction leave offsets without a record.
+        // Transaction markers and compaction leave offsets without a record.
         self.work.pass(index, fetch.offsets.end.saturating_sub(1));
     }
 

@@ -1,4 +1,4 @@
-//! The records of the story: those that the lesson points at, and the last ones that have a text.
+//! Tracks individual records: those that the lesson highlights, and the most recent ones with a text value.
 
 use super::{HandledRecord, Handler, RecordId, RouteKey, Sample};
 use crate::RecordName;
@@ -8,41 +8,42 @@ use partitura_engine::trace::Event;
 use std::rc::Rc;
 use tiny_sort::stable::sort;
 
-/// A record of the story, and how far it has come.
+/// The progress of a record that the lesson highlights, or that has a text value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NamedRecord {
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
-    /// The record's value, if the scenario or a person gave it one.
+    /// The record's value, if the scenario or the user gave it one.
     pub text: Option<Rc<str>>,
-    /// The key of its route.
+    /// The key that the record was partitioned by.
     pub key: RouteKey,
-    /// When it was sent.
+    /// When the record was sent.
     pub sent_us: Micros,
-    /// The partition that it was sent to.
+    /// The partition that the record was sent to.
     pub partition: u16,
-    /// `None` until a leader has stored it. After a redrive, its new offset.
+    /// The record's offset, or `None` until a leader has appended it. A redrive gives the record a new offset.
     pub offset: Option<Offset>,
-    /// Who was done with it first, and how.
+    /// The first consumer that finished the record, and the outcome.
     pub handled: Option<(Handler, HandledRecord)>,
-    /// The record's place in the order in which the named records were handled, from 1; 0 before that.
+    /// The record's rank in the order in which the named records were handled, from 1. It is 0 until the record is
+    /// handled.
     pub turn: u32,
 }
 
-/// The named records, in the order in which they were sent.
+/// The records that the lesson highlights and the most recent ones with a text value, in the order they were sent.
 #[derive(Debug, Clone, Default)]
 pub struct NamedRecords {
     records: Vec<NamedRecord>,
-    /// The records that the lesson points at, sorted.
+    /// The ids of the records that the lesson highlights, sorted.
     expected: Vec<RecordId>,
     turns: u32,
 }
 
 impl NamedRecords {
-    /// Records that are kept only for their text.
+    /// The maximum number of records kept only because they have a text value.
     pub const WITH_TEXT: usize = 12;
 
-    /// The oldest first.
+    /// The tracked records, oldest first.
     pub fn all(&self) -> &[NamedRecord] {
         &self.records
     }
@@ -62,7 +63,7 @@ impl NamedRecords {
         if listed.is_empty() && self.expected.is_empty() {
             return;
         }
-        // A listed event has its name from its first moment, and not only in the log.
+        // A record listed in the workload gets its text when it is sent, without waiting for the append.
         let first = listed.partition_point(|event| event.at_us < sample.at_us);
         let mut now = listed[first..].iter().take_while(|event| event.at_us == sample.at_us);
         let event = now.find(|event| *event.key == **world.dictionary().key_text(id.0));
@@ -113,7 +114,7 @@ impl NamedRecords {
     fn add(&mut self, id: RecordId, key: RouteKey, sent_us: Micros, partition: u16) -> &mut NamedRecord {
         let has_text_only = |record: &NamedRecord| self.expected.binary_search(&record.id).is_err();
         if self.records.iter().filter(|record| has_text_only(record)).count() >= Self::WITH_TEXT {
-            // One that has been read goes first.
+            // Evict a record that has already been read, if there is one.
             let read = |record: &NamedRecord| has_text_only(record) && record.handled.is_some();
             let oldest = self.records.iter().position(read);
             if let Some(index) = oldest.or_else(|| self.records.iter().position(has_text_only)) {

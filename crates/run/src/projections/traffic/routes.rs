@@ -1,18 +1,19 @@
-//! Which key goes to which partition, and how often. It is counted, so it holds for any partitioner.
+//! Counts how often each key goes to each partition. The counts come from actual records, so they hold for any
+//! partitioner.
 
 use super::grown;
 use super::meter::Meter;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 
-/// The key of the records of a route.
+/// The key that records were partitioned by, in relation to their subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RouteKey {
-    /// The subject itself.
+    /// The key is the record's subject.
     Own,
     /// The subject with a salt or a second part: `ad-1#3`.
     Part(KeyId),
-    /// Too many keys to tell them apart.
+    /// Any of several keys, when there are too many to track separately.
     Many,
     /// The records have no key.
     None,
@@ -21,55 +22,56 @@ pub enum RouteKey {
 /// The records of one subject that have one key and go to one partition.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Route {
-    /// `None` for all subjects beyond [`Routes::SUBJECTS`] together.
+    /// The subject of the records. `None` stands for all subjects beyond the first [`Routes::SUBJECTS`].
     pub subject: Option<KeyId>,
     /// The key that the partitioner got.
     pub key: RouteKey,
-    /// The partition that it chose.
+    /// The partition that the partitioner chose.
     pub partition: u16,
-    /// Records per second of virtual time; 0 if they have stopped.
+    /// The rate in records per second of virtual time, or 0 if the records have stopped.
     pub per_s: f64,
 }
 
 #[derive(Debug, Clone, Copy)]
 struct CountedRoute {
     to: (u16, RouteKey),
-    /// The route's records in the window of the meter.
+    /// The weighted number of the route's records in the window of the rate meter.
     weight: f32,
-    /// No record has taken it since the rule for keys changed.
+    /// Whether no record has taken this route since the key rule changed.
     is_stale: bool,
-    /// Partitions were added after its first record.
+    /// Whether partitions were added after the route's first record.
     is_old: bool,
 }
 
 #[derive(Debug, Clone, Default)]
 struct SubjectRoutes {
     subject: Option<KeyId>,
-    /// Sorted by `to`.
+    /// The subject's routes, sorted by partition and key.
     routes: Vec<CountedRoute>,
     has_stale: bool,
 }
 
-/// The routes of the shown topic.
+/// Counts how often each key of the shown topic goes to each partition.
 #[derive(Debug, Clone, Default)]
 pub struct Routes {
     meter: Meter<2_000>,
-    /// The first entry is for all subjects without one of their own.
+    /// The routes of each subject. The first entry is shared by all subjects that have no entry of their own.
     subjects: Vec<SubjectRoutes>,
-    /// By the subject's index in the dictionary: its place in `subjects`, or 0.
+    /// Maps a subject's dictionary index to its index in `subjects`, or to 0 if it has no entry there.
     places: Vec<u8>,
-    /// How many of the workload's subjects were looked at.
+    /// The number of the workload's subjects seen so far.
     known: usize,
     has_many_parts: bool,
 }
 
 impl Routes {
-    /// Subjects with routes of their own: the first of the workload, and a few that a person sends.
+    /// The maximum number of subjects tracked separately: the first ones of the workload, and a few that the user
+    /// sends.
     pub const SUBJECTS: usize = 56;
     const OF_THE_WORKLOAD: usize = 48;
-    /// Keys of one subject that are told apart.
+    /// The maximum number of keys per subject that are tracked separately.
     pub const PARTS: u32 = 32;
-    /// A route of an earlier rule is forgotten below this weight.
+    /// The weight below which a route from an earlier key rule is dropped.
     const MIN_WEIGHT: f32 = 0.1;
 
     /// All routes, by subject and then by partition.
@@ -85,7 +87,8 @@ impl Routes {
         })
     }
 
-    /// A small number for a subject that has routes of its own.
+    /// Returns the index of a subject among those that are tracked separately, from 1, or `None` if it is not one of
+    /// them.
     pub fn place_of(&self, subject: KeyId) -> Option<usize> {
         let place = self.places.get(subject.index()).copied().unwrap_or(0);
         (place > 0).then_some(place.into())
@@ -131,7 +134,7 @@ impl Routes {
         key
     }
 
-    /// The rate or the shares of the subjects have changed.
+    /// Makes the rates adapt quickly after a change in the workload's rate or in the distribution of its subjects.
     pub(super) fn load_changed(&mut self, now: Micros) {
         let factor = self.meter.forget(now);
         self.scale(factor);
@@ -172,7 +175,8 @@ impl SubjectRoutes {
         }
     }
 
-    /// Adds a route. A key that has moved to another partition takes its weight along.
+    /// Adds a route and returns its index. If the key has moved from another partition, the route inherits the old
+    /// weight.
     #[cold]
     fn begin(&mut self, to: (u16, RouteKey)) -> usize {
         let is_one_key = matches!(to.1, RouteKey::Own | RouteKey::Part(_));
@@ -190,7 +194,8 @@ impl SubjectRoutes {
         index
     }
 
-    /// The subject keeps its rate, while its old routes hand it over to the new ones.
+    /// Moves weight from the subject's stale routes to the route at `index`, so that the subject's total rate stays the
+    /// same.
     #[cold]
     fn take_from_stale(&mut self, index: usize) {
         const HANDED_OVER: f32 = 0.15;

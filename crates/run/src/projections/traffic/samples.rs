@@ -1,5 +1,5 @@
-//! Every record, every second one, every fourth one and so on, each for a longer time. So a picture finds about the
-//! same number of real records to draw, at any rate and any speed.
+//! Samples records at several densities: every record, every second one, every fourth one and so on. Sparser samples
+//! reach further back, so a picture finds about the same number of records to draw at any rate and speed.
 
 use super::{RecordId, RouteKey, grown};
 use partitura_engine::base::{Micros, NodeId};
@@ -8,16 +8,16 @@ use std::collections::VecDeque;
 
 /// A record at the moment at which it was sent or processed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Sample {
     /// When the record was sent or processed.
     pub at_us: Micros,
     /// The record's producer, or its consumer.
     pub node: NodeId,
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
-    /// The key of its route.
+    /// The key that the record was partitioned by.
     pub key: RouteKey,
-    /// The record's partition.
     pub partition: u16,
 }
 
@@ -33,20 +33,20 @@ impl Sample {
     }
 }
 
-/// The last samples of each density.
+/// Recent records, sampled at several densities.
 #[derive(Debug, Clone, Default)]
 pub struct Samples {
-    /// Entry `n` has one of `2^n` records.
+    /// The samples of each density. Entry `n` holds one in every `2^n` records.
     levels: Vec<VecDeque<Sample>>,
     count: u64,
 }
 
 impl Samples {
-    /// Samples that are kept of each density.
+    /// The maximum number of samples kept for each density.
     pub const KEPT: usize = 128;
     const LAST_LEVEL: u32 = 16;
 
-    /// One of `2^level` records, the newest first.
+    /// Returns one in every `2^level` recent records, newest first.
     pub fn newest(&self, level: u32) -> impl Iterator<Item = &Sample> {
         let level = level.min(Self::LAST_LEVEL) as usize;
         self.levels.get(level).into_iter().flatten().rev()

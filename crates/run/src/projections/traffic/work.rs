@@ -1,4 +1,4 @@
-//! What each consumer has done last, how fast it works, and how far the group has come in each partition.
+//! Tracks the recent records and the throughput of each consumer, and the group's progress in each partition.
 
 use super::meter::Meter;
 use super::{RecordId, grown};
@@ -7,7 +7,7 @@ use partitura_engine::trace::Event;
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// Who has handled a record.
+/// The consumer, or the consumers of a retry topic, that handled a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Handler {
     /// A consumer of the topic, or a member of a share group.
@@ -16,16 +16,16 @@ pub enum Handler {
     Tier(u8),
 }
 
-/// How a consumer was done with a record.
+/// The result of a consumer's handling of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
     /// Processed for the first time, and in order.
     Done,
-    /// Processed once more.
+    /// The record was processed again, as a duplicate.
     Again,
     /// Processed after a later record about its subject.
     Late,
-    /// Given up after a failure.
+    /// The record was skipped after a failure.
     Skipped,
 }
 
@@ -39,18 +39,18 @@ impl Outcome {
     }
 }
 
-/// A record that a consumer is done with.
+/// A record that a consumer has processed or skipped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct HandledRecord {
-    /// The record's subject and its number.
+    /// The record's subject and sequence number.
     pub id: RecordId,
-    /// The partition that it was read from.
+    /// The partition that the record was read from.
     pub partition: u16,
-    /// When the consumer was done.
+    /// When the consumer finished the record.
     pub at_us: Micros,
-    /// When it was sent; `at_us` if the event does not say.
+    /// When the record was sent. Equal to `at_us` if the latency is unknown.
     pub sent_us: Micros,
-    /// How the consumer was done.
     pub outcome: Outcome,
 }
 
@@ -70,7 +70,7 @@ impl HandledRecord {
 struct HandlerWork {
     last: VecDeque<HandledRecord>,
     meter: Meter<600>,
-    /// By [`Routes::place_of`](super::Routes::place_of).
+    /// The number of processed records of each subject, indexed by [`Routes::place_of`](super::Routes::place_of).
     counts: Vec<u64>,
     polled_us: Micros,
 }
@@ -84,61 +84,67 @@ struct PartitionWork {
     committed: Offset,
 }
 
-/// The work of the shown group, of its retry topics, and of the share groups.
+/// The recent records, throughput and progress of the shown group, the consumers of its retry topics, and the share
+/// groups.
 #[derive(Debug, Clone, Default)]
 pub struct Work {
-    /// Consumers, share consumers and retry topics, each by its number.
+    /// The activity of the consumers, the share consumers and the retry topics: three lists, each indexed by number.
     handlers: [Vec<HandlerWork>; 3],
     partitions: Vec<PartitionWork>,
-    /// Whether workers process the records, in any order.
+    /// Whether worker threads process the records, possibly out of order.
     pub(super) has_workers: bool,
-    /// With workers: the offsets of each partition that a later record has overtaken, the oldest first.
+    /// The offset ranges that workers have not finished although they have finished a later record, with their
+    /// partition, oldest first.
     overtaken: VecDeque<(u16, Range<Offset>)>,
 }
 
 impl Work {
-    /// Records that are kept for each consumer.
+    /// The number of recent records kept for each consumer.
     pub const LAST: usize = 8;
-    /// The offsets of markers are never processed, so old ones must be forgotten.
+    /// The maximum number of overtaken offset ranges kept. Transaction markers are never processed, so their offsets
+    /// would stay forever.
     const MAX_OVERTAKEN: usize = 2_048;
 
-    /// Its last records, the newest first.
+    /// Returns the most recent records of `handler`, newest first.
     pub fn last(&self, handler: Handler) -> impl Iterator<Item = &HandledRecord> {
         self.find(handler).into_iter().flat_map(|work| work.last.iter().rev())
     }
 
-    /// The records that it handles in a second of virtual time.
+    /// Returns the throughput of `handler` in records per second of virtual time.
     pub fn per_s(&self, handler: Handler, now: Micros) -> f64 {
         self.find(handler).map_or(0.0, |work| work.meter.per_s(now))
     }
 
-    /// How many records it has processed about the subject with that [place](super::Routes::place_of).
+    /// Returns how many records `handler` has processed for the subject with this [index](super::Routes::place_of).
     pub fn count(&self, handler: Handler, index: usize) -> u64 {
         let counts = self.find(handler).and_then(|work| work.counts.get(index));
         counts.copied().unwrap_or(0)
     }
 
-    /// The records of that partition that the group handles in a second of virtual time.
+    /// Returns the group's throughput in the partition, in records per second of virtual time.
     pub fn out_per_s(&self, partition: u16, now: Micros) -> f64 {
         self.partition(partition).meter.per_s(now)
     }
 
-    /// The next offset of the last consumer that has read the partition. It stays after that consumer has crashed.
+    /// Returns the position of the last consumer that read the partition, even if it has crashed. `None` before any
+    /// consumer has a position, and after an offset reset.
     pub fn position(&self, partition: u16) -> Option<Offset> {
         self.partition(partition).position
     }
 
-    /// The group has been past all offsets below this one. Without workers, a record there that is read now is read again.
+    /// Returns the offset after the highest one that the group has consumed. Without workers, reading a lower offset
+    /// means reading it again.
     pub fn reached(&self, partition: u16) -> Offset {
         self.partition(partition).reached
     }
 
-    /// Records of that partition that the group has never processed, because a commit or a seek has put it behind them.
+    /// Returns the number of records in the partition that the group never processed, because a commit or a seek jumped
+    /// over them.
     pub fn skipped(&self, partition: u16) -> u64 {
         self.partition(partition).skipped
     }
 
-    /// When its `poll()` has last returned records.
+    /// Returns when the consumer's `poll()` last returned records, or 0 if it never has.
     pub fn polled_us(&self, consumer: NodeId) -> Micros {
         self.find(Handler::Node(consumer)).map_or(0, |work| work.polled_us)
     }
@@ -157,7 +163,7 @@ impl Work {
         self.handlers[kind].get(number)
     }
 
-    /// A consumer is past that offset. Returns whether one was there before.
+    /// Records that a consumer has finished `offset`. Returns whether the group had already consumed that offset.
     #[inline]
     pub(super) fn pass(&mut self, partition: u16, offset: Offset) -> bool {
         let work = grown(&mut self.partitions, partition.into());
@@ -167,7 +173,7 @@ impl Work {
         offset < reached && !is_overtaken
     }
 
-    /// Notes the offsets that this one overtakes. Returns whether it was overtaken itself.
+    /// Records the unfinished offsets that `offset` overtakes. Returns whether `offset` had itself been overtaken.
     fn pass_out_of_order(&mut self, partition: u16, offset: Offset, reached: Offset) -> bool {
         let has_it = |(own, offsets): &(u16, Range<Offset>)| *own == partition && offsets.contains(&offset);
         let index = (offset < reached)
@@ -185,7 +191,7 @@ impl Work {
         around.is_some()
     }
 
-    /// An offset that goes back was reset, and the last position says nothing any more.
+    /// Records a committed offset. A commit that goes backwards is an offset reset, so it clears the last position.
     pub(super) fn commit(&mut self, partition: u16, offset: Offset) {
         let work = grown(&mut self.partitions, partition.into());
         if offset < std::mem::replace(&mut work.committed, offset) {
@@ -196,7 +202,7 @@ impl Work {
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
         let work = grown(&mut self.partitions, partition.into());
         match work.position {
-            // It reads everything again.
+            // The group reads the partition again from the start.
             _ if offset == 0 => work.skipped = 0,
             Some(position) if position < offset => work.skipped += offset.saturating_sub(work.reached.max(position)),
             _ => {}
@@ -204,7 +210,7 @@ impl Work {
         work.position = Some(offset);
     }
 
-    /// Counts a record for the rates, whatever has become of it.
+    /// Counts a record towards the throughput, whatever its outcome.
     #[inline]
     pub(super) fn count_work(&mut self, handler: Handler, partition: u16, at_us: Micros) {
         if matches!(handler, Handler::Node(NodeId::Consumer(_))) {

@@ -1,13 +1,13 @@
-//! Whether a group keeps up with one partition.
+//! Decides whether a group keeps up with one partition.
 //!
-//! It compares the high watermark with the position, and not with the committed offset: that one lags by
-//! `auto.commit.interval.ms` in a healthy group, too.
+//! The high watermark is compared with the position, not with the committed offset, which lags by
+//! `auto.commit.interval.ms` even in a healthy group.
 
 use partitura_engine::base::{Micros, Offset};
 
-/// A trend is taken from this many samples: two seconds.
+/// The number of samples that a trend is computed from. They span two seconds.
 const SAMPLES: usize = 5;
-/// Fewer records are no symptom, however long they wait.
+/// The smallest backlog that counts as a symptom, however long its records wait.
 const MIN_RECORDS: u64 = 10;
 /// A backlog is a symptom once it has lasted this long.
 const LASTS_US: Micros = 1_500_000;
@@ -24,13 +24,13 @@ pub(crate) enum LagTrend {
     Drains,
 }
 
-/// How the backlogs of one consumer have changed. It works through a poll of one partition while its others wait, so
-/// only their sum has a trend.
+/// The total change in the backlogs of one consumer. A consumer works through the polled records of one partition while
+/// its other partitions wait, so only the sum has a trend.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct BacklogChange {
     /// The records that have arrived in the last two seconds.
     arrived: u64,
-    /// The change of the unprocessed records in that time, and since the last sample.
+    /// The change in the number of unprocessed records over the last two seconds, and since the last sample.
     grown: (i64, i64),
 }
 
@@ -41,15 +41,16 @@ pub(super) struct Backlog {
     pub(super) group: usize,
     /// The next offset to process.
     position: Offset,
-    /// The number of the consumer that has read it last.
+    /// The number of the consumer that last read the partition.
     pub(super) consumer: u8,
-    /// The time for which the settings keep a record from the application.
+    /// The longest delay that the settings can add before a record reaches the application.
     usual_us: Micros,
-    /// The high watermark and the unprocessed records, the newest first. `None` before the first sample.
+    /// Samples of the high watermark and the number of unprocessed records, newest first. `None` before the first
+    /// sample.
     samples: Option<[(Offset, u64); SAMPLES]>,
     /// When the group last kept up.
     kept_up_us: Micros,
-    /// Whether it still works off what came while it was joining, at the start of the run.
+    /// Whether the group is still catching up on the records that arrived while it was joining at the start of the run.
     is_starting: bool,
     /// The trend and its start; `None` while the group keeps up.
     trend: Option<(LagTrend, Micros)>,
@@ -79,7 +80,7 @@ impl Backlog {
         self.trend.map(|(trend, _)| trend)
     }
 
-    /// Notes that a consumer is at this position now.
+    /// Records the current position of the consumer that reads the partition.
     pub(super) fn read(&mut self, consumer: u8, position: Offset, high_watermark: Offset) {
         (self.consumer, self.position) = (consumer, position);
         if position >= high_watermark {
@@ -87,7 +88,7 @@ impl Backlog {
         }
     }
 
-    /// Takes a sample, and adds its change to that of the consumer.
+    /// Samples the backlog, and adds its change to `change`, the total for its consumer.
     pub(super) fn sample(&mut self, high_watermark: Offset, change: &mut BacklogChange) {
         let records = high_watermark.saturating_sub(self.position);
         let samples = self.samples.get_or_insert([(high_watermark, records); SAMPLES]);
@@ -99,12 +100,12 @@ impl Backlog {
         change.grown.1 += records.cast_signed() - last_records.cast_signed();
     }
 
-    /// Updates the trend after a sample. `change` is that of its consumer.
+    /// Updates the trend after a sample. `change` is the total over all backlogs of the same consumer.
     pub(super) fn judge(&mut self, change: BacklogChange, now_us: Micros) {
         let Some([(high_watermark, records), (last_end, _), .., (old_end, _)]) = self.samples else {
             return;
         };
-        // It ends at half of the limit at which it begins.
+        // Hysteresis: a trend ends at half the threshold at which it begins.
         let (least, recent_end) = match self.trend {
             None => (MIN_RECORDS, last_end),
             Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
@@ -113,7 +114,7 @@ impl Backlog {
             (self.kept_up_us, self.is_starting, self.trend) = (now_us, false, None);
             return;
         }
-        // Arrivals are uneven, so a smaller change says nothing.
+        // Records arrive unevenly, so a smaller change is only noise.
         let noise = (change.arrived / 25).max(1).cast_signed();
         let (grown, lately) = change.grown;
         let (rises, falls) = (grown > noise, grown < -noise);

@@ -1,6 +1,7 @@
-//! What a snapshot cannot tell about symptoms: how long something has lasted, and which way it is going.
+//! Tracks what a snapshot cannot show about symptoms: how long a condition has lasted, and its trend.
 //!
-//! It follows the events of all topics and groups. Its clock is that of the events, so a replay gives the same.
+//! The watch follows the events of all topics and groups. It uses the time of the events, so a replay gives the same
+//! result.
 
 mod backlog;
 pub(crate) mod refusals;
@@ -23,46 +24,46 @@ use std::ops::Range;
 /// A client counts as throttled for this time after its last delay, because delays come one after the other.
 const THROTTLED_US: Micros = 2_000_000;
 
-/// Older outages of the cluster are forgotten.
+/// The maximum number of cluster outages kept.
 const MAX_OUTAGES: usize = 32;
 
 /// Follows the events of a run for its [`Symptoms`](crate::symptom::Symptoms). Its size is bounded by the size of the
 /// cluster.
 #[derive(Debug, Clone, Default)]
 pub struct SymptomWatch {
-    /// By the number of the topic, and then by the index of the partition.
+    /// The tracked state of each partition, by topic number and partition index.
     partitions: Vec<Vec<PartitionWatch>>,
     /// When the backlogs are measured next.
     sample_us: Micros,
-    /// By the number of the producer.
+    /// The recent results of `send()`, by producer number.
     sends: Vec<Sends>,
     throttled_until_us: ShortMap<NodeId, Micros>,
     /// The brokers that have been unfenced at least once.
     served: NodeSet,
-    /// The brokers that do not run.
+    /// The brokers that are crashed, stopped or paused.
     down: BTreeSet<NodeId>,
-    /// The last times in which no broker ran. One that lasts ends at `Micros::MAX`.
+    /// The most recent periods in which no broker was running. An ongoing outage ends at `Micros::MAX`.
     outages: Vec<Range<Micros>>,
     has_had_controller: bool,
     impaired: Option<NodeSet>,
     last_failure_us: Option<Micros>,
     /// Processes other than brokers, controllers and consumers that have ended or were paused at some time.
     failed_processes: BTreeSet<NodeId>,
-    /// How a secured cluster has refused its clients.
+    /// The recent authentication and authorization failures of the clients.
     pub refusals: Refusals,
 }
 
 #[derive(Debug, Clone, Default)]
 struct PartitionWatch {
     high_watermark: Offset,
-    /// One for each producer that has sent to it.
+    /// The unacknowledged records of each producer that has sent to the partition.
     unacknowledged: Vec<Unacknowledged>,
-    /// One for each group that has had a position in it.
+    /// The backlog of each group that has had a position in the partition.
     backlogs: Vec<Backlog>,
 }
 
 impl SymptomWatch {
-    /// Takes the next event of the run.
+    /// Processes the next event of the run.
     #[inline(never)]
     pub(crate) fn absorb(&mut self, event: &Event, world: &World) {
         if event.at >= self.sample_us {
@@ -77,7 +78,7 @@ impl SymptomWatch {
         match event.fact {
             Fact::HighWatermarkMoved { partition, to } => {
                 let known = &mut self.at(partition).high_watermark;
-                // A follower knows less.
+                // A follower's high watermark lags behind the leader's.
                 *known = to.max(*known);
             }
             Fact::Throttled { client, throttle_ms } => {
@@ -131,7 +132,7 @@ impl SymptomWatch {
         }
     }
 
-    /// The last times in which no broker ran, the oldest first. One that lasts ends at `Micros::MAX`.
+    /// The most recent periods in which no broker was running, oldest first. An ongoing outage ends at `Micros::MAX`.
     pub fn outages(&self) -> &[Range<Micros>] {
         &self.outages
     }
@@ -147,7 +148,7 @@ impl SymptomWatch {
                 self.lane(partition, producer).acknowledge(records, event.at, usual_us);
             }
             Fact::RecordsFailed { partition, records, .. } => self.lane(partition, producer).remove(records),
-            // Its buffer ends with it.
+            // The producer's buffer is lost with its process.
             Fact::ProcessCrashed | Fact::ProcessStopped => {
                 for partition in self.partitions.iter_mut().flatten() {
                     partition.unacknowledged.retain(|lane| lane.producer != producer);
@@ -224,12 +225,12 @@ impl SymptomWatch {
         topic.get(usize::from(partition.index))
     }
 
-    /// The time of a few round trips: as many as a write or a change of the leader needs.
+    /// Returns the time of a few network round trips, enough for a write or a leader change.
     pub(crate) fn round_trips_us(topic: Focus) -> Micros {
         10 * topic.setup().network.client.latency_us
     }
 
-    /// The longest time from `send()` to the acknowledgement that the settings explain.
+    /// Returns the longest latency from `send()` to the acknowledgement that is normal for the topic's settings.
     pub(crate) fn usual_ack_us(topic: Focus) -> Micros {
         topic.topic().producer.linger_us + Self::round_trips_us(topic)
     }
@@ -238,7 +239,7 @@ impl SymptomWatch {
         self.get(partition).map_or(&[], |watched| &watched.unacknowledged)
     }
 
-    /// `None` while the group keeps up.
+    /// Returns the trend of the group's lag in the partition, or `None` while the group keeps up.
     pub(crate) fn lag_trend(&self, partition: PartitionId, group: usize) -> Option<LagTrend> {
         let mut backlogs = self.get(partition)?.backlogs.iter();
         backlogs.find(|backlog| backlog.group == group)?.trend()
@@ -262,12 +263,12 @@ impl SymptomWatch {
         self.has_had_controller
     }
 
-    /// The nodes at the ends of slow links.
+    /// The nodes at either end of an impaired network link, or `None` if no link is impaired.
     pub(crate) fn impaired(&self) -> Option<NodeSet> {
         self.impaired
     }
 
-    /// The last event that may have lost acknowledged records.
+    /// The time of the last failure that may have lost acknowledged records.
     pub(crate) fn last_failure_us(&self) -> Option<Micros> {
         self.last_failure_us
     }
@@ -277,9 +278,11 @@ impl SymptomWatch {
     }
 }
 
-/// The longest time for which the settings of a group keep a stored record from its application.
+/// Returns the longest delay that the settings can add before a stored record reaches the group's application.
 fn usual_read_us(world: &World, group: usize) -> Micros {
     let consumer = &world.setup().groups[group].consumer;
+    // The broker holds back available records only if `fetch.min.bytes` is above 1, and then for up to
+    // `fetch.max.wait.ms`.
     let fetch_us = if consumer.fetch_min_bytes > 1 {
         consumer.fetch_max_wait_us
     } else {

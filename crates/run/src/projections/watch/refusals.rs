@@ -1,4 +1,5 @@
-//! The last refusal of each client, and the last exception that its application has got.
+//! Tracks each client's last authentication or authorization failure, and the last exception that its application
+//! received.
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, ShortMap};
 use partitura_engine::trace::{Event, Fact, Permission};
@@ -7,13 +8,13 @@ use partitura_engine::wire::AuthenticationFailure;
 /// A refused client tries again within this time.
 const QUIET_US: Micros = 2_500_000;
 
-/// How a secured cluster has refused its clients.
+/// The recent authentication and authorization failures of the clients.
 #[derive(Debug, Clone, Default)]
 pub struct Refusals {
-    /// When each client could not authenticate for the last time.
+    /// When each client last failed to authenticate.
     shut_out_us: ShortMap<NodeId, Micros>,
     denied: ShortMap<NodeId, Permission>,
-    /// Since the last change of the ACLs.
+    /// The last exception of each client since the ACLs last changed, with its event.
     exceptions: ShortMap<NodeId, (Event, &'static str)>,
 }
 
@@ -47,18 +48,19 @@ impl Refusals {
         }
     }
 
-    /// The clients that have failed to authenticate during the last moments.
+    /// Returns the clients that failed to authenticate within the last `QUIET_US`.
     pub fn shut_out(&self, now_us: Micros) -> impl Iterator<Item = NodeId> {
         let lately = self.shut_out_us.iter();
         lately.filter_map(move |(client, at_us)| (now_us < at_us + QUIET_US).then_some(*client))
     }
 
-    /// Each client that was ever denied a request, with the permission of the last one.
+    /// Returns each client that was ever denied a request, with the permission that its last denied request needed.
     pub fn denied(&self) -> impl Iterator<Item = (NodeId, Permission)> {
         self.denied.iter().map(|(client, permission)| (*client, *permission))
     }
 
-    /// The last exception of a client, with its event. Unless the client is still refused, it counts only for a moment.
+    /// Returns the last exception of a client, with its event. Unless the client is still refused, the exception
+    /// expires after `QUIET_US`.
     pub fn exception(&self, client: NodeId, is_refused: bool, now_us: Micros) -> Option<(Event, &'static str)> {
         let last = self.exceptions.get(&client).copied();
         last.filter(|(event, _)| is_refused || now_us < event.at + QUIET_US)

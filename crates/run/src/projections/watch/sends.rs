@@ -3,19 +3,19 @@
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, Fact};
 
-/// A spell of blocked calls or of errors ends after this time without another one.
+/// A streak of blocked calls or of errors ends after this time without another one.
 const QUIET_US: Micros = 3_000_000;
-/// The first call waits for the cluster and the topic to be made, but not for longer than this.
+/// The time allowed at the start of a run for the first `send()` to block while the cluster and the topic are created.
 const START_US: Micros = 5_000_000;
 
-/// The lasting of blocked calls and of errors.
+/// Tracks whether one producer's calls to `send()` have recently blocked or failed.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Sends {
     /// Whether `send()` has accepted a record. Before that, it blocks because it has no metadata.
     has_sent: bool,
-    /// When `send()` last blocked after that.
+    /// When `send()` last blocked, not counting calls before the first accepted record.
     blocked_us: Option<Micros>,
-    /// The time of the last error, and the records that have failed in its spell.
+    /// The time of the last error, and the number of records that have failed in the same streak of errors.
     failed: Option<(Micros, u64)>,
 }
 
@@ -36,7 +36,7 @@ impl Sends {
         self.failed = Some((event.at, self.failed(event.at).unwrap_or(0) + records));
     }
 
-    /// Whether `send()` blocks again and again. `blocks` says whether it does in this microsecond.
+    /// Returns whether `send()` keeps blocking. `blocks` is whether a call is blocked right now.
     pub(crate) fn is_blocked(&self, now_us: Micros, blocks: bool) -> bool {
         match self.blocked_us {
             Some(at_us) => blocks || now_us < at_us + QUIET_US,
@@ -44,7 +44,7 @@ impl Sends {
         }
     }
 
-    /// The records that have failed in the current spell of errors; `None` without one.
+    /// Returns the number of records that have failed in the current streak of errors, or `None` if there is no streak.
     pub(crate) fn failed(&self, now_us: Micros) -> Option<u64> {
         let lasts = self.failed.filter(|(at_us, _)| now_us < at_us + QUIET_US);
         lasts.map(|(_, records)| records)

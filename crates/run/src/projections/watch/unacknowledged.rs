@@ -7,25 +7,26 @@ use std::collections::VecDeque;
 const STUCK_US: Micros = 2_000_000;
 /// Writes are slow once an acknowledgement comes this much later than usual.
 const SLOW_US: Micros = 500_000;
-/// A slow acknowledgement says nothing about the writes after this time.
+/// How long a slow acknowledgement counts as evidence of slow writes.
 const REMEMBERED_US: Micros = 2_000_000;
 /// Records that are sent within this time count as equally old.
 const BUCKET_US: Micros = 50_000;
-/// With more buckets, the last one takes all further records.
+/// The maximum number of age buckets. Once it is reached, the last bucket takes all further records.
 const MAX_BUCKETS: usize = 256;
 
-/// A queue of records with their ages.
+/// The unacknowledged records of one producer for one partition, with their ages.
 #[derive(Debug, Clone)]
 pub(crate) struct Unacknowledged {
     pub(crate) producer: NodeId,
     /// The time of the first `send()` and the number of records, the oldest bucket first.
     buckets: VecDeque<(Micros, u64)>,
     records: u64,
-    /// Whether the last acknowledged records had been stuck. It ends at half of the limit, so it does not flicker.
+    /// Whether the last acknowledged records had been stuck. The flag clears at half the threshold, so it does not
+    /// flicker.
     was_stuck: bool,
     /// The number of slow acknowledgements in a row.
     slow_acks: u8,
-    /// When the last acknowledgement came, and how long it took.
+    /// The time and the latency of the last acknowledgement.
     last_ack_us: (Micros, Micros),
 }
 
@@ -50,13 +51,15 @@ impl Unacknowledged {
         }
     }
 
-    /// `usual_us` is the time that an acknowledgement may take.
+    /// Removes acknowledged records, and notes whether they were slow or stuck. `usual_us` is the longest normal
+    /// latency.
     pub(super) fn acknowledge(&mut self, records: u32, now_us: Micros, usual_us: Micros) {
         let took_us = self.age_us(now_us);
         let exceeds = |limit_us: Micros, did: bool| took_us > usual_us + if did { limit_us / 2 } else { limit_us };
         self.was_stuck = exceeds(STUCK_US, self.was_stuck);
         let is_slow = exceeds(SLOW_US, self.slow_acks > 0);
-        // A buffer that drains after an outage is answered at once, and is not a row of slow writes.
+        // A buffer that drains after an outage is acknowledged all at once, and must not count as a series of slow
+        // writes.
         let is_another = self.slow_acks == 0 || now_us >= self.last_ack_us.0 + BUCKET_US;
         self.slow_acks = if is_slow {
             self.slow_acks.saturating_add(is_another.into())
@@ -68,7 +71,7 @@ impl Unacknowledged {
         self.was_stuck &= self.records > 0;
     }
 
-    /// Takes the oldest records away.
+    /// Removes the given number of records, oldest first.
     pub(super) fn remove(&mut self, records: u32) {
         let mut left = u64::from(records).min(self.records);
         self.records -= left;
@@ -92,13 +95,14 @@ impl Unacknowledged {
         self.records
     }
 
-    /// Whether its records wait too long. If the partition `is_out`, any time more than the usual one is too long.
+    /// Returns whether the records have waited too long. If the partition is unavailable (`is_out`), almost any wait
+    /// beyond `usual_us` is too long.
     pub(crate) fn is_stuck(&self, now_us: Micros, usual_us: Micros, is_out: bool) -> bool {
         let patience_us = if is_out { BUCKET_US } else { STUCK_US };
         self.records > 0 && (self.was_stuck || self.age_us(now_us) > usual_us + patience_us)
     }
 
-    /// How long the last write took, if the last few were slow.
+    /// Returns the latency of the last write if it was recent and at least three writes in a row were slow.
     pub(crate) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
         let (at_us, took_us) = self.last_ack_us;
         (self.slow_acks >= 3 && now_us < at_us + REMEMBERED_US).then_some(took_us)

@@ -5,30 +5,30 @@
 pub enum BottleneckCause {
     /// A broker gets more than it can store.
     Brokers,
-    /// The partition cannot be read.
+    /// The partition has no leader, so it cannot be read.
     NoLeader,
     /// The partition has no owner, or its owner does not run.
     NoConsumer,
-    /// The consumer restores its state first.
+    /// The consumer is still restoring its state.
     Restore,
     /// One record fails again and again.
     Blocked,
     /// The consumer waits for retries, and later records wait with it.
     Retries,
-    /// One key alone is more than a consumer can process.
+    /// One key alone has more traffic than a consumer can process.
     HotKey,
-    /// One partition alone is more than a consumer can process.
+    /// One partition alone has more traffic than a consumer can process.
     TooFewPartitions,
     /// A consumer could process each of its partitions, but not all of them.
     TooFewConsumers,
-    /// The consumer loses its time between the records, for example with commits or fetches.
+    /// The consumer loses time between records, for example on commits or fetches.
     Slow,
     /// The backlog is from earlier, and shrinks.
     CatchingUp,
 }
 
 impl BottleneckCause {
-    /// What helps and what cannot, in full sentences.
+    /// Returns advice on what helps against this cause and what does not, in full sentences.
     pub fn advice(self) -> &'static str {
         match self {
             Self::Brokers => "Add brokers, or store fewer replicas. More consumers cannot help.",

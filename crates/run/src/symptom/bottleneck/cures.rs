@@ -1,4 +1,4 @@
-//! The settings that help against a bottleneck. [`BottleneckCause::advice`] says the same in words.
+//! The setting changes that remedy a bottleneck. [`BottleneckCause::advice`] gives the same advice as text.
 
 use super::{Bottleneck, BottleneckCause};
 use crate::remedy::{self, RemedyKind, SettingChange};
@@ -22,7 +22,8 @@ impl Cure {
 }
 
 impl Bottleneck {
-    /// What would end it, each by itself. A cure may be beyond the limits of a run.
+    /// Returns alternative remedies, each of which would remove the bottleneck by itself. A remedy may exceed the
+    /// limits of a run.
     #[must_use]
     pub fn cures(&self, world: &World) -> Vec<Cure> {
         let focus = world.on(self.topic, self.group);
@@ -41,23 +42,24 @@ impl Bottleneck {
     }
 }
 
-/// The factor by which a load of that many thousandths needs more capacity, with a reserve. It is a power of two, so
-/// that the trials stay the same while the run plays.
+/// Returns the factor by which capacity must grow to carry a load of `heat_permille` with headroom. The factor is a
+/// power of two, so that the trials stay the same while the run plays.
 #[must_use]
 pub fn factor(heat_permille: u64) -> u64 {
     (heat_permille * 3 / 2).div_ceil(1_000).next_power_of_two()
 }
 
-/// The load of each consumer of the group, in thousandths.
+/// Returns the load of each consumer of the group, in thousandths of its capacity.
 fn heats(focus: Focus) -> impl Iterator<Item = u64> {
     let consumers = focus.view().consumers.into_iter();
     let own = consumers.filter(move |consumer| *consumer.group == *focus.group().name());
     own.filter_map(|consumer| consumer.heat_permille).map(u64::from)
 }
 
-/// As many partitions and consumers as the load needs, and keys that reach all of them.
+/// Returns a remedy that adds enough partitions and consumers for the load, and salts the keys to reach them all.
+/// `None` if the topic has no workload of its own.
 fn spread(focus: Focus) -> Option<Cure> {
-    // The keys of a topic that an application writes are not those of the setting.
+    // The key setting has no effect on a topic that an application writes.
     if focus.rate() == 0 {
         return None;
     }
@@ -78,7 +80,8 @@ fn more_consumers(focus: Focus) -> Option<Cure> {
     Some(Cure::new(RemedyKind::MoreConsumers, settings))
 }
 
-/// `None` if the application cannot have workers, or needs more than a run takes.
+/// Returns a remedy that adds workers, or `None` if the application cannot have workers or needs more than a run
+/// allows.
 fn more_workers(focus: Focus) -> Option<Cure> {
     let workers = u64::from(focus.group().application.workers) * factor(heats(focus).max()?);
     let settings = vec![
@@ -102,7 +105,7 @@ fn faster(focus: Focus) -> Option<Cure> {
     ))
 }
 
-/// New brokers help only if they get partitions.
+/// Returns a remedy that adds brokers, and enough partitions for the new brokers to get some.
 fn more_brokers(focus: Focus) -> Option<Cure> {
     let heat = focus
         .view()

@@ -1,4 +1,4 @@
-//! Why a group falls behind. It is read from one moment of a world, and needs no run and no account.
+//! Finds out why a group falls behind. It reads one snapshot of a world, and needs neither a run nor its projections.
 
 mod cause;
 mod cures;
@@ -16,10 +16,10 @@ use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_format::two_digits_rounded;
 
-/// Fewer records are no backlog.
+/// The smallest number of waiting records that counts as a backlog.
 const MIN_RECORDS: u64 = 10;
 
-/// What keeps one group from keeping up with one topic. All rates are those of the last five seconds.
+/// The reason why one group cannot keep up with one topic. All rates are measured over the last five seconds.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bottleneck {
     /// The index of the topic in the setup.
@@ -28,15 +28,16 @@ pub struct Bottleneck {
     pub group: usize,
     /// The kind of cause.
     pub cause: BottleneckCause,
-    /// The cause with its numbers, without a capital or a full stop:
-    /// `ad-1 sends 6 000 a second to a consumer that handles 1 000`.
+    /// The cause with its numbers, as a clause for use inside a sentence: `ad-1 sends 6 000 a second to a consumer that
+    /// handles 1 000`.
     pub sentence: String,
 }
 
 type Finding = (BottleneckCause, String);
 
 impl Bottleneck {
-    /// The cause of the largest backlog of that topic and group. `None` if no records pile up now.
+    /// Returns the cause of the largest backlog of the topic and group in `focus`, or `None` if no records are piling
+    /// up.
     pub fn from_focus(focus: Focus) -> Option<Self> {
         let view = written::view_with_all_writers(focus);
         let (cause, sentence) = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
@@ -49,7 +50,7 @@ impl Bottleneck {
     }
 }
 
-/// A broker of the topic is at its limit, and records wait for it.
+/// Returns a finding if a broker with a replica of the topic is at its limit, and records are waiting for it.
 fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let has_copy = |id| view.partitions.iter().any(|row| row.replicas.contains(&id));
     let brokers = view.brokers.iter().filter(|broker| has_copy(broker.id));
@@ -74,7 +75,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
 }
 
 fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
-    // The records of a quarter of a second are only on their way.
+    // Up to a quarter of a second's worth of records are merely in flight.
     let piles_up = |row: &&PartitionView| row.unprocessed >= MIN_RECORDS.max((row.in_per_s / 4).into());
     let behind = view.partitions.iter().filter(piles_up);
     let partition = behind.max_by_key(|row| row.unprocessed)?;
@@ -87,7 +88,7 @@ fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     let owners = members
         .iter()
         .filter(|one| one.owned.iter().any(|own| own.partition == index));
-    // A consumer that is frozen still believes that it owns its partitions.
+    // A paused or hung consumer still believes that it owns its partitions.
     let owner = owners.max_by_key(|one| one.process == ProcessState::Running && !one.stalled);
     let Some((consumer, app)) = owner.and_then(|one| Some((*one, focus.consumer_app(one.node.number())?))) else {
         return Some((BottleneckCause::NoConsumer, format!("no consumer reads P{index}")));
@@ -121,13 +122,13 @@ impl Reader<'_> {
         (each_us > 0).then(|| 1e6 / each_us as f64)
     }
 
-    /// Whether attempts have failed, and the application waits for its retries.
+    /// Whether attempts have failed, and the application blocks while it retries them.
     fn retries_in_place(&self) -> bool {
         let policy = self.focus.group().application.policy;
         self.focus.reads().retries.failed_attempts > 0 && (policy == FailurePolicy::Stop || policy.blocks_consumer())
     }
 
-    /// The partition is not processed at all.
+    /// Returns the cause if the partition is not being processed at all.
     fn standstill(&self) -> Option<Finding> {
         let (index, number) = (self.partition.index, self.consumer.node.number());
         let down = process_symptom(self.consumer.process).map(|(_, state)| state);
@@ -146,16 +147,16 @@ impl Reader<'_> {
         let owned = self.consumer.owned.iter();
         let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
         let done: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
-        // A busy consumer also leaves a partition alone for seconds, while it works on another one.
+        // A busy consumer can also leave a partition untouched for seconds, while it works on another one.
         let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|most| done < most / 2.0);
         let is_blocked = self.app.failed_retry_writes().next().is_some() || is_idle && self.retries_in_place();
         is_blocked.then(|| (BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
     }
 
-    /// More records arrive than the consumer could process without any pause.
+    /// Returns the cause if more records arrive than the consumer could process at full capacity.
     fn overload(&self) -> Option<Finding> {
         let capacity = self.capacity()?;
-        // The heat of a consumer counts its partitions of other topics, too.
+        // A consumer's load includes its partitions of other topics.
         let rate = |one: &ConsumerView| {
             let threads = self
                 .focus
@@ -177,7 +178,8 @@ impl Reader<'_> {
         load.overload()
     }
 
-    /// The consumer has the capacity. So it catches up, or it loses its time between the records.
+    /// Returns the cause for a consumer that has enough capacity: it is either catching up, or losing time between
+    /// records.
     fn pace(&self) -> Finding {
         let PartitionView {
             index,

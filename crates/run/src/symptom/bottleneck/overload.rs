@@ -1,5 +1,5 @@
-//! Whether a consumer gets more than it can handle, and why. The rule is the same for the rates of the last seconds,
-//! which the headline has, and for those of a whole test, which the judge has.
+//! Decides whether a consumer gets more than it can handle, and why. The headline applies this rule to the rates of the
+//! last seconds, and the design judge to those of a whole test.
 
 use super::BottleneckCause;
 use partitura_engine::apps::application::WorkerOrder;
@@ -9,12 +9,14 @@ use partitura_engine::sim::Focus;
 use partitura_format::{counted, shortened, two_digits_rounded};
 use std::collections::BTreeMap;
 
-/// A broker with this load is at its limit, in thousandths. Producers that it holds back send no more than it stores.
+/// The load at which a broker is at its limit, in thousandths of capacity. Backpressure keeps producers from sending
+/// more than the broker can store.
 pub const BROKER_LIMIT_PERMILLE: u32 = 900;
-/// The share of a key is taken from about this many records.
+/// The approximate number of records sampled to estimate a key's share.
 const SAMPLES: u64 = 200;
 
-/// What a partition, its consumer and their group get. All rates are records per second.
+/// The incoming rates of a partition, its consumer and their group, with the consumer's capacity. All rates are in
+/// records per second.
 pub struct ConsumerLoad<'a> {
     /// The topic and the group.
     pub focus: Focus<'a>,
@@ -24,19 +26,19 @@ pub struct ConsumerLoad<'a> {
     pub consumer: &'a ConsumerView,
     /// The number of consumers that share the work.
     pub consumers: usize,
-    /// What one thread can process without any pause: a consumer, or one of its workers.
+    /// The maximum throughput of one thread: a consumer, or one of its workers.
     pub capacity: f64,
-    /// What the partition gets.
+    /// The incoming rate of the partition.
     pub of_partition: f64,
-    /// What all partitions of its owner get.
+    /// The incoming rate of all partitions that `consumer` owns.
     pub of_consumer: f64,
-    /// What all consumers get.
+    /// The incoming rate of the whole group.
     pub of_group: f64,
 }
 
 impl ConsumerLoad<'_> {
-    /// The narrowest cause, if the consumer gets more than it can process: a key, a partition, or the number of
-    /// consumers. Its sentence has no capital and no full stop.
+    /// Returns the most specific cause of an overload (a hot key, a partition, or too few consumers), with a clause
+    /// that describes it. `None` if the consumer is not overloaded.
     #[must_use]
     pub fn overload(&self) -> Option<(BottleneckCause, String)> {
         let order = self.focus.group().application.worker_order;
@@ -68,8 +70,8 @@ impl ConsumerLoad<'_> {
         Some((BottleneckCause::TooFewConsumers, sentence))
     }
 
-    /// The sentence for an overload that an even spread of the records would not end. To the author of a design this
-    /// says more than the narrowest cause.
+    /// Describes an overload that would remain even if the records were spread evenly, or returns `None` if there is
+    /// none. This tells the author of a design more than the most specific cause does.
     #[must_use]
     pub fn shortage(&self) -> Option<String> {
         let (partitions, load) = (self.partitions(), self.group_load());
@@ -81,22 +83,23 @@ impl ConsumerLoad<'_> {
         }
     }
 
-    /// What a consumer can process with all its workers.
+    /// Returns the capacity of a consumer with all its workers, in records per second.
     fn whole(&self) -> f64 {
         self.capacity * f64::from(self.focus.group().application.workers)
     }
 
-    /// What a consumer can process with all its workers, or with one if the ordering leaves all records to that one.
+    /// Returns the capacity of one worker if ordering confines the records to it, or else of all workers, in records
+    /// per second.
     fn capacity_unless(&self, is_in_order: bool) -> f64 {
         if is_in_order { self.capacity } else { self.whole() }
     }
 
-    /// What a consumer can process of one partition.
+    /// Returns a consumer's capacity for a single partition, in records per second.
     fn of_one_partition(&self) -> f64 {
         self.capacity_unless(self.focus.group().application.worker_order == WorkerOrder::Partition)
     }
 
-    /// All records over what all consumers can handle.
+    /// Returns the group's incoming rate divided by the capacity of all its consumers.
     fn group_load(&self) -> f64 {
         self.of_group / (self.whole() * self.consumers as f64)
     }
@@ -127,8 +130,8 @@ impl ConsumerLoad<'_> {
         format!("{arriving} a second arrive, and {consumers} can handle {all}")
     }
 
-    /// The most frequent key among the partition's records of the last seconds, and its rate. The counts of the whole
-    /// run would hide a key that has just become hot.
+    /// Returns the most frequent key among the partition's recent records, and its rate in records per second. Counts
+    /// over the whole run would hide a key that has just become hot.
     fn hottest_key(&self) -> Option<(KeyId, f64)> {
         let end = self.focus.leader_of(self.partition)?.log().end();
         let records = (2 * self.of_partition as u64).max(SAMPLES / 4).min(end);
@@ -145,7 +148,7 @@ impl ConsumerLoad<'_> {
     }
 }
 
-/// `1.6`, `83`, `6 000`. Small rates that differ must not look the same.
+/// Formats a rate as `1.6`, `83` or `6 000`. Small rates keep a decimal, so that different ones do not look the same.
 fn per_second(rate: f64) -> String {
     match rate {
         ..9.95 => ((rate * 10.0).round() / 10.0).to_string(),

@@ -1,4 +1,5 @@
-//! The rates of a topic that applications or systems write. The engine counts only those of its own producers.
+//! Measures the rates of a topic that applications or external systems write to. The engine's rates count only the
+//! topic's own producers.
 
 use partitura_engine::base::Micros;
 use partitura_engine::log::Log;
@@ -7,7 +8,7 @@ use partitura_engine::sim::Focus;
 
 const WINDOW_US: Micros = 5_000_000;
 
-/// The view of a topic, in which the rates and the heat of the consumers include all that is written to it.
+/// Returns a snapshot of the topic in which the rates and the consumers' load include the records of all writers.
 pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
     let (mut view, setup) = (focus.view(), focus.setup());
     if setup.writers_of(focus.topic).next().is_none() && setup.systems.service_topic != focus.topic().name {
@@ -34,7 +35,7 @@ pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
     view
 }
 
-/// The offsets that were sent in the last seconds, for each second.
+/// Returns the log's write rate over the last `WINDOW_US`, in offsets per second.
 fn per_second(log: &Log, now: Micros) -> u32 {
     let is_recent = |offset| {
         let entry = log.entries_from(offset).find(|entry| !entry.batch.records().is_empty());
