@@ -1,11 +1,11 @@
-//! Asks the engine what Kafka's Java client makes of pasted settings.
+//! Uses the engine to check how Kafka's Java client would treat pasted settings.
 
 use crate::cluster::{Client, ClientLibrary, Role, Settings, ValueOrigin};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::setup::{ScopedSetting, Setting, SettingKind, Setup, apply_all, problems};
 
-/// Why Kafka's Java client does not start with these settings, as a clause that follows *The producer*. `None` if it
-/// starts, or if that is not certain.
+/// Returns why Kafka's Java client would fail to start with these settings, as a clause that can follow *The producer*.
+/// `None` if it starts, or if that is not certain.
 pub(crate) fn refusal(client: &Client) -> Option<String> {
     let settings = &client.settings;
     // A client that has logged its settings has accepted them.
@@ -28,7 +28,7 @@ pub(crate) fn refusal(client: &Client) -> Option<String> {
     }
     let is_beyond = |name: &&str| settings.value(name).is_some_and(|value| playable(name, value) != value);
     let mut setup = Setup::new(0, "topic");
-    // The bounds of a session are the brokers' settings, which are not known here.
+    // The allowed range of the session timeout is a broker setting, which is not known here.
     (
         setup.broker.groups.min_session_timeout_us,
         setup.broker.groups.max_session_timeout_us,
@@ -51,7 +51,7 @@ pub(crate) fn refusal(client: &Client) -> Option<String> {
     })
 }
 
-/// Whether a producer numbers its batches.
+/// Whether a producer with these settings is idempotent.
 pub(crate) fn is_idempotent(settings: &Settings) -> bool {
     debug_assert_eq!(settings.role, Role::Producer);
     let mut setup = Setup::new(0, "topic");
@@ -70,7 +70,8 @@ fn chosen(settings: &Settings) -> Vec<(ScopedSetting, String)> {
         .collect()
 }
 
-/// The nearest value that the simulator plays. Its timeouts end at an hour, for example.
+/// Clamps a numeric setting to the range that the simulator supports. For example, simulated timeouts are at most an
+/// hour.
 pub(crate) fn playable(name: &str, value: &str) -> String {
     let bounds = match Setting::find(name).map(|setting| setting.kind) {
         Some(SettingKind::Number { min, max }) => Some((min, max)),
@@ -83,7 +84,7 @@ pub(crate) fn playable(name: &str, value: &str) -> String {
     }
 }
 
-/// The value of a setting that is a number, or else Kafka's default.
+/// Returns the value of a numeric setting, or Kafka's default if it is not set.
 pub(crate) fn number_or_default(settings: &Settings, setting: &Setting) -> u64 {
     let default = || setting.default().parse().ok();
     settings.number(setting).or_else(default).unwrap_or(0)

@@ -1,4 +1,5 @@
-//! A compose file with the cluster of a topic: its brokers with their ids and settings, one controller, and the topic.
+//! Writes a compose file that reproduces the cluster of a topic: the brokers with their ids and settings, one
+//! controller, and the topic.
 
 use crate::cluster::{NodeNumber, Notation, Syntax};
 use crate::failure::zones;
@@ -9,7 +10,8 @@ use partitura_format::joined;
 
 pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 
-/// The text of the file. A topic with unequal numbers of copies gets the fewest, because Kafka creates no other.
+/// Returns the compose file for `topic`. If its partitions have different replica counts, all get the smallest, because
+/// Kafka cannot create a topic with unequal counts.
 pub fn compose_file(report: &Report, topic: &TopicState) -> String {
     let (brokers, zones) = (&report.state.brokers, zones(&report.state));
     let controller = brokers.free_ids(1).first().copied().unwrap_or_default();

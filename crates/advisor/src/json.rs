@@ -14,7 +14,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, HashMap};
 
-/// `None` is `null`: the texts do not say it.
+/// The JSON form of a report. `None` is written as `null`, and means that the pasted texts do not give the value.
 #[derive(Serialize)]
 struct ReportJson<'r> {
     broker_count: Option<u32>,
@@ -48,10 +48,10 @@ struct TopicJson<'r> {
 }
 
 impl Report {
-    /// The report with a verdict for each risk and the advice that was played, as indented JSON.
+    /// Serialises the report as indented JSON, with a verdict for each risk and the advice that was simulated.
     pub fn to_json(&self, verdicts: &[Verdict], advice: &[Advice]) -> String {
         let brokers = &self.state.brokers;
-        // Where several have a setting, the brokers count first, and then the first client.
+        // If a setting occurs more than once, the brokers' value wins, and then the first client's.
         let all = [&self.cluster.brokers.settings]
             .into_iter()
             .chain(self.cluster.clients.iter().map(|client| &client.settings));

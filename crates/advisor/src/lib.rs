@@ -1,15 +1,17 @@
-//! *Your cluster* and the calculator, for the page and the command line. The crate has no I/O and no browser code.
+//! The logic of *Your cluster* and the calculator, shared by the page and the command line. The crate has no I/O and no
+//! browser code.
 //!
-//! A [`Session`] [reads](read) texts into a [`cluster`]. Its [`Report`] fills in the [`state`] of that cluster, and has
-//! all answers that need no run: what is broken [`now`], the [`load`] of each group, what stops with each [`failure`],
-//! and each [`risk`] with its [`cure`]. Its [`instructions`] are the commands of a cure. A [`proof`] of a risk and a [`question`] hand out trials. The caller plays them where it
-//! likes, and gives their outcomes back for a verdict or an answer.
-//! So does the [`remedy`] for each [`diagnosis`] of a lag.
+//! A [`Session`] [parses](read) pasted texts into a [`cluster`]. Its [`Report`] completes the [`state`] of that
+//! cluster, and has all results that need no simulation: what is broken [`now`], the [`load`] of each group, what stops
+//! with each [`failure`], and each [`risk`] with its [`cure`]. The [`instructions`] are the commands that apply a
+//! remedy. A [`proof`] of a risk, a [`question`], and the [`remedy`] for each [`diagnosis`] of a lag all produce
+//! trials. The caller runs them wherever it likes, and passes the outcomes back for a verdict or an answer.
 //!
-//! [`real_kafka`] goes the other way: it writes a design as files for a real cluster. An [`Objection`] is a risk of
-//! a design.
+//! [`real_kafka`] goes the other way: it writes a design as files for a real cluster. An [`Objection`] is a risk found
+//! in a design.
 //!
-//! **Invariant:** it has no rule of Kafka of its own. Values, refusals, placements and elections are the engine's.
+//! **Invariant:** this crate implements no Kafka rule itself. Values, validation, replica placement and leader
+//! elections all come from the engine.
 
 mod client_check;
 pub mod cluster;

@@ -1,4 +1,4 @@
-//! *An interviewer would object*: the rules of *Your cluster*, held against a design.
+//! *An interviewer would object*: applies the risk rules of *Your cluster* to a design.
 
 use crate::cluster::{Client, Cluster, Notation, Role, Settings, Topic};
 use crate::cure::Subject;
@@ -14,19 +14,19 @@ use std::sync::Arc;
 /// A risk of a design that a run has confirmed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Objection {
-    /// The title of its rule.
+    /// The title of the rule that found the risk.
     pub title: String,
-    /// What happens, and what to change where, in sentences.
+    /// A few sentences on what goes wrong, and which setting to change where.
     pub text: String,
-    /// The link to a run with the harm, beside one with the cure. It has no `#`.
+    /// The link, without `#`, to a run that shows the harm beside a run with the remedy.
     pub link: String,
 }
 
 impl Objection {
-    /// The objections to a design. Those that lose records come first. It plays a short run for each.
+    /// Finds the objections to a design, with those about data loss first. Confirms each with a short simulation.
     ///
     /// # Errors
-    /// A message if the simulator refuses such a run.
+    /// A message if the simulator rejects such a run.
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
         let report = Report::from_design(design);
         let objection = |risk: &Risk| {
@@ -36,7 +36,7 @@ impl Objection {
                     .iter()
                     .map(|case| case.subject.label(&report.cluster, &report.state)),
             );
-            // A setting of the simulator, or of the group's topic, is none that the client could be given.
+            // A setting of the simulator, or of the group's topic, cannot be set on the client.
             let is_of_the_client = |(name, _): &(&str, String)| Role::Consumer.settings().contains(name);
             let case = &risk.cases[0];
             let is_of_a_group = matches!(case.subject, Subject::Client(place)
@@ -63,7 +63,7 @@ impl Objection {
 }
 
 impl Report {
-    /// The answers for a design.
+    /// Builds the report for a design, as if its configuration had been pasted.
     pub fn from_design(design: &Setup) -> Self {
         let has_two_hashes = design.topics.iter().any(|topic| {
             let hashes: Vec<_> = topic
@@ -82,7 +82,8 @@ impl Report {
     }
 }
 
-/// The design as files would declare it. It has no settings of the brokers, because a challenge gives them.
+/// Converts a design to the cluster that its configuration files would declare. Broker settings are left out, because
+/// the challenge fixes them.
 fn cluster_of(design: &Setup) -> Cluster {
     let mut cluster = Cluster::default();
     (cluster.brokers.count, cluster.brokers.is_declared) = (Some(design.brokers.into()), true);
@@ -134,13 +135,13 @@ fn cluster_of(design: &Setup) -> Cluster {
         let mut settings = chosen(Role::Consumer, index, &more);
         settings.choose(Setting::ENABLE_AUTO_COMMIT.name, group.consumer.auto_commit.to_string());
         add_load(&mut settings, design, index);
-        // A step with a state, or with Kafka Streams, has other ways to handle a poison pill.
+        // A stateful processor or a Kafka Streams application has other ways to handle a poison pill.
         if !is_streams && !group.application.stream.is_stateful() {
             for setting in [Setting::FAILURE_POLICY, Setting::RETRY_POISON] {
                 settings.choose(setting.name, setting.read_of(Some(index), design));
             }
         }
-        // Kafka Streams with transactions always leaves aborted records out.
+        // Kafka Streams with transactions always skips aborted records.
         let mut writers = design
             .topics_of(index)
             .into_iter()
@@ -155,7 +156,7 @@ fn cluster_of(design: &Setup) -> Cluster {
     cluster
 }
 
-/// Adds the size of a group, and the rate that it gets if it reads the source.
+/// Adds the group's partition count and consumer count to `settings`, and its input rate if it reads a source topic.
 fn add_load(settings: &mut Settings, design: &Setup, group: usize) {
     let topics = design.topics_of(group);
     let partitions: u64 = topics

@@ -1,16 +1,16 @@
-//! Partitions of several topics, as an answer names them.
+//! A list of partitions from several topics, for use in a report.
 
 use partitura_format::joined;
 
 /// The indexes of some partitions, by topic.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PartitionList {
-    /// Each topic with at least one index.
+    /// The topic names with their partition numbers. Each topic has at least one.
     pub topics: Vec<(String, Vec<u32>)>,
 }
 
 impl PartitionList {
-    /// Adds a partition. Those of one topic must come one after the other.
+    /// Adds a partition. The partitions of one topic must be pushed consecutively.
     pub(crate) fn push(&mut self, topic: &str, index: u32) {
         match self.topics.last_mut() {
             Some((last, indexes)) if last == topic => indexes.push(index),
@@ -28,14 +28,14 @@ impl PartitionList {
         self.topics.is_empty()
     }
 
-    /// The indexes of one topic.
+    /// Returns the listed partition numbers of the topic `name`; empty if the topic is not listed.
     pub fn of_topic(&self, name: &str) -> &[u32] {
         let found = self.topics.iter().find(|(topic, _)| topic == name);
         found.map_or(&[], |(_, indexes)| indexes)
     }
 
-    /// A line such as `orders: P0, P4, P5` for each of the first `most` topics, with three times as many indexes. The
-    /// second value says whether something was left out.
+    /// Returns a line such as `orders: P0, P4, P5` for each of the first `most` topics, with up to 3 × `most`
+    /// partitions per line. The flag says whether anything was left out.
     pub fn lines(&self, most: usize) -> (Vec<String>, bool) {
         let max_indexes = most.saturating_mul(3);
         let line = |(topic, indexes): &(String, Vec<u32>)| {

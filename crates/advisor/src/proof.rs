@@ -1,5 +1,5 @@
-//! The runs of a risk. Each pair begins in the state of the paste. One run of it gets the cure, step by step as its
-//! commands go. Then both get the same faults.
+//! Confirms a risk with pairs of simulated runs. Both runs of a pair start from the pasted state. One gets the remedy,
+//! step by step in the order of its commands. Then both get the same faults.
 
 use crate::cluster::{NodeNumber, Notation, Role, Settings};
 use crate::cure::Subject;
@@ -13,54 +13,58 @@ use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
 use tiny_sort::stable::sort_by_key;
 
-/// The number of pairs. Each has another seed, and its faults come at another moment.
+/// The number of pairs of runs per risk. Each pair has a different seed, and injects its faults at a different time.
 pub const RUNS: usize = 20;
-/// Each partition fails by itself, so more of them would only take longer.
+/// The maximum number of affected partitions to simulate. Partitions fail independently, so more would only take
+/// longer.
 const PARTITIONS: usize = 2;
 
-/// The runs of a risk, before they are played.
+/// The planned simulation runs that test one risk, with and without its remedy.
 pub struct Proof {
     rule: &'static Rule,
     pairs: Vec<Pair>,
 }
 
 struct Pair {
-    /// As it is, and with the cure. Each is read in the present state, before the faults, and at its end.
+    /// The run without the remedy, and the run with it. Each is sampled three times: in the pasted state, just before
+    /// the faults, and at the end.
     trials: [Trial; 2],
     stage: Stage,
     task: String,
 }
 
-/// What the runs have shown.
+/// The result of simulating a risk with and without its remedy.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Verdict {
-    /// The outcome.
     pub standing: Standing,
-    /// The runs with harm, of those without the cure.
+    /// The number of runs without the remedy in which the harm occurred.
     pub harmed: usize,
-    /// The runs with harm, of those with the cure. A run in which the cure itself stops writes is one of them.
+    /// The number of runs with the remedy in which harm occurred. This includes runs in which the remedy itself stops
+    /// writes.
     pub harmed_with_cure: usize,
     /// The outcome in sentences.
     pub text: String,
-    /// The link to a pair in which only the run without the cure is harmed. It has no `#`.
+    /// The link, without `#`, to a pair in which only the run without the remedy is harmed. `None` if there is no such
+    /// pair.
     pub link: Option<String>,
 }
 
-/// The outcome of a proof.
+/// Whether the runs confirmed a risk, and whether its remedy prevented the harm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
-    /// Runs were harmed, and none with the cure.
+    /// The harm occurred without the remedy, and never with it.
     Cured,
-    /// Runs were harmed, also with the cure.
+    /// The harm occurred both without the remedy and with it.
     NotCured,
-    /// No run was harmed.
+    /// The harm never occurred without the remedy.
     NotConfirmed,
-    /// The simulator cannot play it.
+    /// The simulator cannot reproduce this case.
     NotPlayed,
 }
 
 impl Report {
-    /// Plays the runs of a risk with `play`, which returns their outcomes in their order.
+    /// Tests `risk` and returns the verdict. `play` runs the trials, and must return their outcomes in the same order.
     pub fn prove(&self, risk: &Risk, play: impl FnOnce(Vec<&Trial>) -> Vec<TrialOutcome>) -> Verdict {
         match Proof::new(self, risk) {
             Ok(proof) => proof.verdict(&play(proof.trials().collect())),
@@ -68,7 +72,7 @@ impl Report {
         }
     }
 
-    /// How many risks the runs have confirmed, as a sentence. `verdicts` has one for each risk.
+    /// Returns a sentence on how many risks the runs have confirmed. `verdicts` must have one entry per risk.
     pub fn about_verdicts(&self, verdicts: &[Verdict]) -> String {
         if self.risks.is_empty() {
             let rules = Rule::all().len();
@@ -101,10 +105,11 @@ impl Report {
 }
 
 impl Proof {
-    /// Prepares the runs. Cases whose cures differ take turns, so that each kind of cure is played.
+    /// Prepares the runs. The pairs rotate through the cases with different remedies, so that each kind of remedy is
+    /// tested.
     ///
     /// # Errors
-    /// A sentence if no case fits into a run.
+    /// A sentence if a case does not fit into a run.
     pub fn new(report: &Report, risk: &Risk) -> Result<Self, String> {
         let mut kinds: Vec<&Case> = Vec::new();
         for case in &risk.cases {
@@ -133,7 +138,7 @@ impl Proof {
         })
     }
 
-    /// All runs: of each pair the one as it is, and then the one with the cure.
+    /// Returns all trials, pair by pair: first the one without the remedy, then the one with it.
     pub fn trials(&self) -> impl Iterator<Item = &Trial> {
         self.pairs.iter().flat_map(|pair| &pair.trials)
     }
@@ -160,7 +165,7 @@ impl Proof {
         let (mut harmed, mut harmed_with_cure, mut shown) = (0, 0, None);
         for (turn, pair) in self.pairs.iter().enumerate() {
             let (left, right) = (readings(outcomes.get(2 * turn))?, readings(outcomes.get(2 * turn + 1))?);
-            // The other rules play on an example, which their story may change.
+            // The other rules run on an example cluster, which their fault scenario may change.
             if matches!(self.rule.check, Check::Topic { .. }) {
                 pair.stage.check_present(&left[0])?;
             }
@@ -221,7 +226,8 @@ impl Verdict {
     }
 }
 
-/// The run of a case, and the replicas of each partition in it that a fault can hit.
+/// Sets up the simulated cluster for a case. Also returns the replicas, leader first, of each partition that a fault
+/// can target.
 fn stage(
     report: &Report,
     example: &ClusterState,
@@ -245,7 +251,7 @@ fn stage(
         return Ok((stage, targets));
     };
     let topic: &TopicState = &report.state.topics[index].settled(&report.state.brokers);
-    // The cure is hardest on the partitions with the fewest copies in sync, also if the rule does not concern them.
+    // The remedy is riskiest for the partitions with the smallest ISR, even if the rule does not apply to them.
     let can_be_played = |partition: &&PartitionNow| can_be_reached(&report.state, topic, partition);
     let mut by_need: Vec<&PartitionNow> = topic.partitions.iter().filter(can_be_played).collect();
     sort_by_key(&mut by_need, |partition| {

@@ -1,4 +1,4 @@
-//! All that a person has pasted and chosen.
+//! A session of *Your cluster*: everything that the user has pasted and chosen.
 
 use crate::cluster::Cluster;
 use crate::read::{Paste, Refusal, read};
@@ -7,25 +7,26 @@ use crate::words::{and_list, count};
 use partitura_format::for_count;
 use std::sync::Arc;
 
-/// Commands whose output gives the most answers. They only read.
+/// The read-only commands whose output tells the advisor the most about a cluster.
 pub const COMMANDS: &str = r#"K="--bootstrap-server $BOOTSTRAP"
 kafka-topics.sh $K --describe
 kafka-metadata-quorum.sh $K describe --replication
 kafka-consumer-groups.sh $K --describe --all-groups; sleep 60
 kafka-consumer-groups.sh $K --describe --all-groups"#;
 
-/// The pastes so far. Several add up, and a later one replaces what it names again.
+/// The texts pasted so far, merged into one cluster. Where two describe the same thing, the later one wins.
 #[derive(Debug, Clone, Default)]
 pub struct Session {
     cluster: Arc<Cluster>,
-    /// What became of each text, in their order.
+    /// The result of parsing each text, in the order in which they were added.
     pub receipts: Vec<Receipt>,
-    /// What the person has chosen.
+    /// The options that the user has chosen for the report.
     pub choices: Choices,
 }
 
 impl Session {
-    /// Reads a paste, or the bytes of a file with this name.
+    /// Parses a pasted text or a file, merges it into the cluster and adds a receipt. `file` is the file's name, or
+    /// `None` for a paste.
     pub fn add(&mut self, bytes: &[u8], file: Option<&str>) {
         let mut receipt = Receipt {
             file: file.map(str::to_owned),
@@ -50,7 +51,7 @@ impl Session {
         self.receipts.push(receipt);
     }
 
-    /// Notes a file that could not be opened, with the reason as a sentence.
+    /// Records that a file could not be opened. `reason` is a whole sentence.
     pub fn add_unreadable(&mut self, file: &str, reason: &str) {
         self.receipts.push(Receipt {
             file: Some(file.to_owned()),
@@ -60,15 +61,15 @@ impl Session {
         });
     }
 
-    /// Chooses the profile of Spring or Quarkus.
+    /// Selects the Spring or Quarkus profile.
     ///
     /// # Errors
-    /// A sentence with the profiles that there are.
+    /// If no file has that profile: a sentence that lists the available ones.
     pub fn choose_profile(&mut self, profile: &str) -> Result<(), String> {
         Arc::make_mut(&mut self.cluster).clients.choose_profile(profile)
     }
 
-    /// All that can be said without a run.
+    /// Builds the report, which has all results that need no simulation.
     pub fn report(&self) -> Report {
         Report::new(self.cluster.clone(), self.choices.clone(), self.receipts.clone())
     }

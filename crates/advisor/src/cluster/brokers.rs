@@ -11,30 +11,30 @@ pub type NodeNumber = u32;
 pub struct Brokers {
     /// The brokers that a text names.
     pub named: BTreeMap<NodeNumber, Broker>,
-    /// How many there are, if a text describes the whole cluster. One `server.properties` does not.
+    /// The number of brokers, if a text describes the whole cluster. A single `server.properties` does not.
     pub count: Option<u32>,
-    /// Whether a file declares the cluster, as a compose file does. It may not exist yet.
+    /// Whether a file, such as a compose file, declares the cluster. Such a cluster may not exist yet.
     pub is_declared: bool,
     /// The brokers' settings. Where the brokers of one file differ, this has the riskiest value. A later text replaces
     /// it.
     pub settings: Settings,
     /// The brokers' version, if a text shows it.
     pub version: Option<KafkaVersion>,
-    /// Whether a `min.insync.replicas` above 1 is only in their own files. `false` if a text shows it in the file of a
-    /// controller, or as the default of the cluster.
+    /// Whether a `min.insync.replicas` above 1 is set only in the brokers' own files. `false` if a text shows it in a
+    /// controller's file or as the cluster default, and `None` if no text shows it.
     pub keep_minimum_alone: Option<bool>,
-    /// Strimzi's node pools, by name. They add up to `count`, also from several texts.
+    /// Strimzi's node pools, by name. Their brokers add up to `count`, even if the pools come from several texts.
     pub node_pools: BTreeMap<String, NodePool>,
 }
 
 /// A `KafkaNodePool` of Strimzi.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NodePool {
-    /// The number of its nodes.
+    /// The number of nodes in the pool.
     pub replicas: u32,
-    /// Whether they are brokers.
+    /// Whether the pool's nodes have the broker role.
     pub is_broker: bool,
-    /// Whether they are controllers.
+    /// Whether the pool's nodes have the controller role.
     pub is_controller: bool,
 }
 
@@ -43,23 +43,23 @@ pub struct NodePool {
 pub struct Broker {
     /// The broker's `broker.rack`.
     pub rack: Option<String>,
-    /// Whether it runs, if a text lists the brokers that run, as `kcat -L` does.
+    /// Whether the broker is running. `None` unless a text lists the live brokers, as `kcat -L` does.
     pub is_up: Option<bool>,
 }
 
 /// The voters of a KRaft quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Controllers {
-    /// How many there are.
+    /// The number of voters.
     pub count: u32,
     /// The voters' ids, if they are known. A controller with the id of a broker shares that broker's process.
     pub ids: Vec<NodeNumber>,
-    /// Without `ids`: how many of them share the process of a broker.
+    /// The number of voters that share a process with a broker. Used when `ids` is empty.
     pub combined: u32,
 }
 
-/// The version of the brokers, as far as an answer depends on it. Since 3.7 a leader takes `min.insync.replicas` as at
-/// most the number of replicas (KIP-966).
+/// The brokers' Kafka version, in only as much detail as the advisor needs. Since 3.7, a leader caps
+/// `min.insync.replicas` at the number of replicas (KIP-966).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum KafkaVersion {
     /// Before 3.7.
@@ -83,7 +83,8 @@ impl Default for Brokers {
 }
 
 impl Brokers {
-    /// Notes a place that has a `min.insync.replicas` above 1: the file of a broker, or one that the controllers read.
+    /// Records that a `min.insync.replicas` above 1 was found, either in a broker's own file or where the controllers
+    /// read it.
     pub(crate) fn note_minimum(&mut self, is_only_for_brokers: bool) {
         self.keep_minimum_alone = Some(is_only_for_brokers && self.keep_minimum_alone != Some(false));
     }

@@ -9,10 +9,10 @@ use tiny_sort::stable::sort_by_key;
 /// One producer or one consumer of an application.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Client {
-    /// The name that its file gives it, such as `payments`. Empty for the usual one. The usual one of a further file
-    /// has that file's name, or a number.
+    /// The client's name in its file, such as `payments`. Empty for the default client. The default client of a further
+    /// file is named after that file, or gets a number.
     pub name: String,
-    /// The library, which decides the defaults and what is refused.
+    /// The client library, which determines the defaults and which settings are rejected.
     pub library: ClientLibrary,
     /// The client's settings under the names of the Java client. Their role is [`Role::Producer`] or
     /// [`Role::Consumer`].
@@ -23,7 +23,7 @@ pub struct Client {
     pub commits_each_record: bool,
 }
 
-/// The code that a client runs.
+/// The Kafka client library that a producer or consumer uses.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum ClientLibrary {
     /// Kafka's own client, also inside Spring, Micronaut and Quarkus.
@@ -34,7 +34,7 @@ pub enum ClientLibrary {
 }
 
 impl Client {
-    /// A Java client without settings.
+    /// Creates a Java client without settings.
     pub fn new(name: &str, role: Role, notation: Notation) -> Self {
         Self {
             name: name.to_owned(),
@@ -56,17 +56,18 @@ impl Client {
 pub struct Clients {
     files: Vec<ClientFile>,
     chosen_profile: Option<String>,
-    /// Follows from the other two.
+    /// The resolved clients, derived from `files` and `chosen_profile`.
     clients: Vec<Client>,
 }
 
 impl Clients {
-    /// The clients, with the settings of the chosen profile. The usual one of each file comes before the named ones.
+    /// Returns the clients, with the settings of the chosen profile. The default client of each file comes before its
+    /// named clients.
     pub fn iter(&self) -> impl Iterator<Item = &Client> {
         self.clients.iter()
     }
 
-    /// Adds a client, as a file of its own.
+    /// Adds a client, as if it came from a file of its own.
     pub fn push(&mut self, client: Client) {
         let Client {
             name,
@@ -112,18 +113,18 @@ impl Clients {
         names
     }
 
-    /// The profile that counts now: one of [`Clients::profiles`]. Until a person chooses, each application has its own,
-    /// and this is that of the first.
+    /// Returns the profile in effect, one of [`Clients::profiles`], or `None` if no file has profiles. Until the user
+    /// chooses, each application has its own, and the first application's is returned.
     pub fn profile(&self) -> Option<String> {
         let applications = Application::from_files(&self.files);
         let first = applications.iter().find(|one| one.has_profiles())?;
         Some(self.chosen_profile.clone().unwrap_or_else(|| first.first_choice()))
     }
 
-    /// Chooses a profile.
+    /// Selects a profile.
     ///
     /// # Errors
-    /// A sentence with the profiles that there are.
+    /// If no file has that profile: a sentence that lists the available ones.
     pub fn choose_profile(&mut self, profile: &str) -> Result<(), String> {
         let profiles = self.profiles();
         if profiles.is_empty() {
@@ -147,7 +148,7 @@ impl Clients {
 
     pub(crate) fn add_files(&mut self, files: impl IntoIterator<Item = ClientFile>) {
         for file in files {
-            // Lines change the client before them, so their index matters.
+            // Pasted lines modify the preceding client, so their position in the list matters.
             match self.files.iter().position(|known| file.replaces(known)) {
                 Some(index) if file.part != FilePart::Lines => self.files[index] = file,
                 Some(index) => {
@@ -195,7 +196,8 @@ impl Clients {
     }
 }
 
-/// The client's name if no other of its role has it. Else it gets the label of its file, or a number.
+/// Returns a name that is unique among the clients of the same role: the client's own, if necessary followed by its
+/// file's label or a number.
 fn free_name(client: &Client, label: Option<&str>, others: &[Client]) -> String {
     let others = others
         .iter()

@@ -1,31 +1,31 @@
-//! What one file says about clients, for all profiles, and the clients that follow from several files.
+//! The client settings of one file, for all profiles, and how several files resolve into clients.
 
 use super::profile::{ProfileExpression, ProfileRules};
 use super::{Client, ClientLibrary, Notation, Role, SettingValue};
 use std::collections::{BTreeMap, BTreeSet};
 use tiny_sort::stable::sort_by_key;
 
-/// The checked facts of one file. It has no raw text.
+/// The validated client settings of one file. No raw text is kept.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct ClientFile {
     pub origin: FileOrigin,
     pub part: FilePart,
     pub library: ClientLibrary,
     pub profiles: ProfileRules,
-    /// Of two facts with the same rank, the later wins.
+    /// The file's statements about clients. Of two with the same rank, the later wins.
     pub facts: Vec<ClientFact>,
 }
 
-/// What tells one file from another. Paths and names of applications are only compared, so their hashes do.
+/// The identity of a file. Paths and application names are only compared, so only their hashes are stored.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct FileOrigin {
-    /// A plain word for the screen.
+    /// A short name for the file, shown to the user.
     pub label: Option<String>,
     pub path: Option<u64>,
-    /// The folder of an `application.*`, `application-PROFILE.*` or `appsettings.*`.
+    /// The hash of the folder of an `application.*`, `application-PROFILE.*` or `appsettings.*` file.
     pub folder: Option<u64>,
     pub application: Option<u64>,
-    /// Spring lets `application.properties` win over `application.yml`.
+    /// Whether this is a `.properties` file. In Spring, `application.properties` overrides `application.yml`.
     pub is_properties: bool,
 }
 
@@ -35,32 +35,34 @@ pub(crate) enum FilePart {
     /// The file describes an application.
     #[default]
     Whole,
-    /// The file has only settings for profiles, which add to a whole file.
+    /// The file has only profile-specific settings, which add to an application's main file.
     Profile,
     /// A few pasted lines, which change the last client.
     Lines,
 }
 
-/// One thing that a file says about the clients of a role.
+/// One statement that a file makes about its producers or its consumers, such as the value of a setting.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ClientFact {
-    /// The fact counts if all of these hold.
+    /// The profile conditions that must all hold for the statement to apply.
     pub conditions: Vec<ProfileExpression>,
     pub role: Role,
-    /// The client's name. `None` if all clients of the role share it.
+    /// The client's name, or `None` if the statement applies to all clients of the role.
     pub client: Option<String>,
-    /// A higher rank wins, whatever the profile.
+    /// The statement's precedence. A higher rank wins, whatever the profile.
     pub rank: u8,
-    /// How a setting is added here. `None` if the fact does not show that such a client exists.
+    /// The notation for adding a setting at this location in the file. `None` if the statement does not show that such
+    /// a client exists.
     pub notation: Option<Notation>,
     pub statement: ClientStatement,
 }
 
-/// The content of a [`ClientFact`]. `None` is a value that is not known; it still hides those below it.
+/// The content of a [`ClientFact`]. A `None` in a variant is an unknown value, which still overrides values of lower
+/// precedence.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum ClientStatement {
     Exists,
-    /// The client also has the facts of this name, which is then no client itself.
+    /// The client inherits the statements made for this name. The name itself then does not count as a client.
     Inherits(String),
     Setting(&'static str, Option<SettingValue>),
     Concurrency(Option<u32>),
@@ -126,7 +128,8 @@ impl<'a> Application<'a> {
         rules
     }
 
-    /// See [`ProfileRules::first_choice`]. A file for one profile that came alone is read with that profile.
+    /// Returns the profile to use until the user chooses; see [`ProfileRules::first_choice`]. A profile-specific file
+    /// without its main file is read with that profile.
     pub(super) fn first_choice(&self) -> String {
         let rules = self.profile_rules();
         let choice = rules.first_choice();
@@ -138,7 +141,7 @@ impl<'a> Application<'a> {
         other.unwrap_or(choice)
     }
 
-    /// The clients with this choice of profiles. The usual ones come first.
+    /// Resolves the application's clients for the profiles in `choice`. The default clients come first.
     pub(super) fn clients(&self, choice: &str) -> Vec<Client> {
         let active = self.profile_rules().activated_by(choice);
         let facts = self.files.iter().flat_map(|file| &file.facts);
@@ -176,7 +179,7 @@ fn clients_of_role(role: Role, facts: &[&ClientFact], library: ClientLibrary) ->
         for fact in facts.iter().filter(|fact| fact.client.as_ref().is_none_or(is_own)) {
             apply(fact, &mut client);
         }
-        // Clients that have nothing of their own are one, because one line changes them all.
+        // Clients with identical settings are merged, because one line changes them all.
         let has_usual = clients.first().is_some_and(|first| first.name.is_empty());
         match clients.iter_mut().find(|known| known.is_configured_like(&client)) {
             Some(known) if !has_usual => known.name.clear(),

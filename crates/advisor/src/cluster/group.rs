@@ -5,22 +5,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What is known about a consumer group.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Group {
     /// The group's name. It is empty if the tool does not print it, as before Kafka 2.3.
     pub name: String,
-    /// The group's state.
     pub state: GroupState,
-    /// The number of its members, with the idle ones. `None` if the text has no members, as a table of offsets has
-    /// none while the group rebalances.
+    /// The number of members, including idle ones. `None` if the text shows no members, as in a table of offsets during
+    /// a rebalance.
     pub members: Option<u32>,
     /// The number of members without a partition.
     pub idle_members: u32,
-    /// Whether a text has stated the number of members. A table of offsets mostly shows only those with a partition.
+    /// Whether a text has stated the full number of members. A table of offsets usually shows only those with a
+    /// partition.
     pub has_all_members: bool,
-    /// For each topic that it reads, the last one or two readings. The older one comes first.
+    /// The last one or two snapshots of the offsets, oldest first, for each topic that the group reads.
     pub offsets: BTreeMap<String, Vec<OffsetTable>>,
-    /// Whether the last two readings have different partitions or topics, as when one is cut short. A topic in which
-    /// they differ has only the fuller reading, and so no rates.
+    /// Whether the last two snapshots cover different partitions or topics, as when one is truncated. A topic in which
+    /// they differ keeps only the fuller snapshot, and so has no rates.
     pub has_partial_reading: bool,
 }
 
@@ -30,30 +31,31 @@ pub enum GroupState {
     /// The group's members have their partitions.
     #[default]
     Stable,
-    /// The group shares out its partitions.
+    /// The group is rebalancing.
     Rebalancing,
     /// The group has no members.
     Empty,
 }
 
-/// One reading of a group's offsets in one topic, by the index of the partition.
+/// One snapshot of a group's offsets in one topic, keyed by partition number.
 pub type OffsetTable = BTreeMap<u32, PartitionOffsets>;
 
-/// Where a group is in one partition.
+/// A group's committed offset, lag and assigned member for one partition.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct PartitionOffsets {
     /// The committed offset.
     pub committed: Option<u64>,
-    /// The end of the log.
+    /// The log end offset.
     pub end: Option<u64>,
-    /// The records between them. `None` if the group has committed nothing there.
+    /// The number of records between the committed offset and the log end offset. `None` if the group has no committed
+    /// offset.
     pub lag: Option<u64>,
-    /// The partition's owner. Members are numbered, so that no id of a client is kept.
+    /// The member to which the partition is assigned. Members are numbered, so that no client id is kept.
     pub member: Option<u32>,
 }
 
 impl Group {
-    /// Adds another reading. The offsets show which one is the later; if they do not, it is this one.
+    /// Merges in another snapshot of the same group. The offsets decide which snapshot is later; on a tie, `other` is.
     pub(crate) fn merge(&mut self, mut other: Self) {
         let orders = other.offsets.iter().filter_map(|(topic, tables)| {
             let known = self.offsets.get(topic)?.last()?;
@@ -77,7 +79,8 @@ impl Group {
         }
     }
 
-    /// Adds a reading of a text with a `sleep`. If it equals the only one before it, nothing has moved in that time.
+    /// Merges in a snapshot from a text that contains a `sleep`. If it equals the only previous snapshot, both are
+    /// kept, because they show that nothing moved in that time.
     pub(crate) fn merge_after_sleep(&mut self, other: Self) {
         let mut equal = other.offsets.clone();
         equal.retain(|topic, tables| tables.len() == 1 && self.offsets.get(topic) == Some(tables));
@@ -87,7 +90,7 @@ impl Group {
         }
     }
 
-    /// Whether it has offsets, but not for each partition of the other.
+    /// Whether this group has offsets, but lacks some partition that `other` has.
     fn lacks_rows_of(&self, other: &Self) -> bool {
         let has_rows = |(topic, tables): (_, &Vec<OffsetTable>)| {
             let own = self.offsets.get(topic).and_then(|own| own.last());
@@ -117,21 +120,22 @@ impl Group {
         (self.state, self.members, self.has_all_members) = (later.state, later.members, later.has_all_members);
     }
 
-    /// The number of members that own a partition in the last reading.
+    /// The number of members that own a partition in the latest snapshot.
     pub(crate) fn owners(&self) -> u32 {
         let rows = self.offsets.values().filter_map(|tables| tables.last()).flatten();
         rows.filter_map(|(_, row)| row.member).collect::<BTreeSet<_>>().len() as u32
     }
 }
 
-/// Keeps the last two readings. One that is pasted again counts once. One that lacks partitions is dropped.
+/// Adds a snapshot of offsets and keeps the latest two. A duplicate counts once, and a snapshot that lacks partitions
+/// is dropped.
 fn add_reading(tables: &mut Vec<OffsetTable>, table: OffsetTable) {
     let index = tables.partition_point(|known| compare_progress(known, &table).is_lt());
     match tables.get_mut(index) {
         Some(known) if compare_progress(known, &table).is_eq() => known.extend(table),
         _ => tables.insert(index, table),
     }
-    // Rates of some partitions would pass for those of the topic.
+    // Otherwise the rates of only some partitions would be taken for those of the whole topic.
     if let Some(fullest) = tables.iter().max_by_key(|table| table.len()) {
         let indexes: Vec<u32> = fullest.keys().copied().collect();
         tables.retain(|table| table.keys().eq(&indexes));
@@ -139,7 +143,8 @@ fn add_reading(tables: &mut Vec<OffsetTable>, table: OffsetTable) {
     tables.drain(..tables.len().saturating_sub(2));
 }
 
-/// The end of a log only grows, so it decides first. A committed offset can be reset.
+/// Orders two snapshots in time. Log end offsets decide first, because they only grow, whereas a committed offset can
+/// be reset.
 fn compare_progress(one: &OffsetTable, other: &OffsetTable) -> Ordering {
     let compare = |offset: fn(&PartitionOffsets) -> Option<u64>| {
         let gain = |(index, row)| Some(i128::from(offset(row)?) - i128::from(offset(other.get(index)?)?));

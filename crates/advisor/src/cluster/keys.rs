@@ -1,9 +1,11 @@
-//! What is kept of a file of keys: a hash and a weight for each key. No key is kept, because a key can be a secret.
+//! The summary of a file of keys: a hash and a weight for each key. The keys themselves are not kept, because a key can
+//! be a secret.
 
-/// A file of keys, without its keys and values.
+/// The hashes and weights from a file of keys, without the keys and values themselves.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct KeySummary {
-    /// Each key's hash by the partitioner that the file shows, or by Java's. The remainder by the number of partitions is its partition.
+    /// The hash of each key under the partitioner inferred from the file, or else Java's. The hash modulo the partition
+    /// count is the key's partition.
     pub hashes: Vec<u32>,
     /// The weight of each key, in the same order: its number of rows, or the sum of a column. Their sum is above 0.
     pub weights: Vec<f64>,
@@ -19,7 +21,8 @@ impl KeySummary {
         shares
     }
 
-    /// The share of all records that the heaviest key in one of that many partitions has, from 0 to 1.
+    /// Returns the share of the total weight, from 0 to 1, of the heaviest key in partition `index` of a topic with
+    /// `partitions` partitions.
     pub(crate) fn heaviest_in(&self, index: usize, partitions: usize) -> f64 {
         let keys = self.hashes.iter().zip(&self.weights);
         let own = keys.filter(|(hash, _)| **hash as usize % partitions == index);

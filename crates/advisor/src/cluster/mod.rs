@@ -1,7 +1,8 @@
-//! What the pasted texts say about a cluster. What they do not say is `None` or missing, and never a guess.
+//! The model of a cluster as the pasted texts describe it. Anything that they do not state is `None` or missing, never
+//! a guess.
 //!
-//! **Invariant:** it holds no host, no id of a client, and no value but those that [`Settings`] knows. So nothing that
-//! is made from it can show a secret.
+//! **Invariant:** the model holds no host name, no client id, and no values except those that [`Settings`] knows. So
+//! nothing derived from it can leak a secret.
 
 mod brokers;
 mod client;
@@ -29,39 +30,40 @@ use tiny_sort::stable::sort_by_key;
 pub struct Cluster {
     /// The topics, by name.
     pub topics: BTreeMap<String, Topic>,
-    /// The names of those that are marked for deletion.
+    /// The names of the topics that are marked for deletion.
     pub deleted_topics: BTreeSet<String>,
-    /// What a text says about the brokers themselves. Others are known only from the replicas of a topic.
+    /// The brokers, as far as a text describes them directly. Other brokers are known only from the replica lists of
+    /// topics.
     pub brokers: Brokers,
     /// The quorum of controllers, if a text names it.
     pub controllers: Option<Controllers>,
-    /// The controllers that have stopped fetching from their leader, if a text shows when each did.
+    /// The controllers that have stopped fetching from the quorum leader, if a text shows the time of their last fetch.
     pub silent_controllers: Option<Vec<NodeNumber>>,
     /// The consumer groups, by name.
     pub groups: BTreeMap<String, Group>,
-    /// The seconds between two readings of a group, if a text says it, as with `sleep 60`.
+    /// The seconds between two snapshots of a group's offsets, if a text gives them, as with `sleep 60`.
     pub seconds_between_readings: Option<u32>,
     /// The producers and consumers.
     pub clients: Clients,
-    /// The smallest quota for writing, and the smallest for reading.
+    /// The smallest producer quota and the smallest consumer quota.
     pub quotas: Vec<Quota>,
-    /// The last file of keys.
+    /// The summary of the most recently added file of keys.
     pub keys: Option<KeySummary>,
 }
 
-/// A limit of bytes per second, for a client at each broker (KIP-13).
+/// A byte-rate quota, which each broker enforces per client (KIP-13).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Quota {
-    /// [`Role::Producer`] or [`Role::Consumer`].
+    /// The kind of client that the quota limits: [`Role::Producer`] or [`Role::Consumer`].
     pub role: Role,
-    /// The limit.
     pub bytes_per_second: u64,
-    /// Whether it is for each client, and not for a named one.
+    /// Whether this is the default quota for all clients, rather than one for a named client.
     pub is_default: bool,
 }
 
 impl Cluster {
-    /// Adds what a later text says. It replaces what it names again.
+    /// Merges in the cluster from a later text. Where both describe the same thing, `later` wins.
     pub fn merge(&mut self, mut later: Cluster) {
         // A broker that was down may have come back.
         if self.brokers.named.values().any(|broker| broker.is_up == Some(false)) {
@@ -84,7 +86,7 @@ impl Cluster {
         }
         let is_strimzi = later.brokers.settings.notation.syntax == Syntax::StrimziKafka;
         if self.brokers.is_declared && later.brokers.is_declared && later.brokers.count.is_some() && !is_strimzi {
-            // The nodes of an earlier design are not those of this one.
+            // A new declaration of the cluster replaces the nodes of an earlier one.
             self.brokers.named.retain(|_, broker| broker.is_up.is_some());
             self.controllers = None;
         }

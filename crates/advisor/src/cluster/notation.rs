@@ -1,36 +1,36 @@
-//! How a file writes its settings, so that a cure can be given in the same way.
+//! How a file writes its settings, so that a remedy can be given in the same syntax.
 
 use partitura_engine::setup::Setting;
 use partitura_format::capitalised;
 
-/// The way of one file, or of one part of it.
+/// The way in which one file, or one section of it, writes settings: a syntax and a prefix.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Notation {
-    /// The form of a line.
     pub syntax: Syntax,
-    /// What stands in front of Kafka's name, such as `spring.kafka.producer.properties.` or `KAFKA_CFG_`.
+    /// The text before Kafka's name of a setting, such as `spring.kafka.producer.properties.` or `KAFKA_CFG_`.
     pub prefix: String,
 }
 
-/// The form of a line with a setting.
+/// The syntax in which a file writes a setting.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Syntax {
-    /// No file that we know has it. One of Kafka's tools or a log has printed it.
+    /// The setting comes from the output of a Kafka tool or from a log, not from a known file.
     #[default]
     Output,
     /// `name=value`.
     Properties,
-    /// `name: "value"`, where a name with dots is read as nested ones.
+    /// YAML with `name: "value"`, where a dotted name is read as nested keys.
     DottedYaml,
-    /// A variable of a container.
+    /// An environment variable of a container.
     Environment,
     /// `spec.kafka.config` of Strimzi's `Kafka`.
     StrimziKafka,
     /// `spec.config` of Strimzi's `KafkaTopic`.
     StrimziTopic,
-    /// As [`Syntax::DottedYaml`], but each word of the prefix is a level of its own.
+    /// Like [`Syntax::DottedYaml`], but each segment of the prefix is a nesting level.
     NestedYaml,
-    /// Lines of `name=value` in a text of YAML, such as Helm's `extraConfig`. The prefix is its path.
+    /// Lines of `name=value` in a YAML string, such as Helm's `extraConfig`. The prefix is the string's path.
     PropertiesInYaml,
     /// A YAML list of `name=value`. The prefix is its path.
     PropertiesList,
@@ -38,9 +38,9 @@ pub enum Syntax {
     Librdkafka,
     /// The JSON of .NET, with the names and the enums of Confluent's client. The prefix is the path of its section.
     DotNet,
-    /// A variable of a container, in a list of `NAME=value`.
+    /// An environment variable of a container, in a list of `NAME=value`.
     EnvironmentList,
-    /// A variable of a container in Kubernetes, with `name` and `value`.
+    /// An environment variable of a Kubernetes container, with `name` and `value`.
     KubernetesEnvironment,
     /// `NAME=value` in a shell or a `.env` file.
     Variables,
@@ -48,9 +48,11 @@ pub enum Syntax {
     Override,
     /// An option of a `kafka-topics --create` in a file.
     CreateCommand,
-    /// Both keys that Bitnami's chart has had for settings, where its version is not known. The prefix is their path.
+    /// Bitnami's chart in an unknown version, so both `overrideConfiguration` and `extraConfig` are shown. The prefix
+    /// is their path.
     EitherChart,
-    /// A topic in Helm's `provisioning.topics`. If it has its copies from `provisioning`, the prefix is that path.
+    /// A topic in Helm's `provisioning.topics`. If it inherits its replication factor from `provisioning`, the prefix
+    /// is that path.
     HelmTopic,
     /// A `KafkaTopic` of Confluent for Kubernetes.
     ConfluentTopic,
@@ -60,7 +62,7 @@ pub enum Syntax {
     AivenTopic,
 }
 
-/// Text that a person copies.
+/// A code snippet for the user to copy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CodeBlock {
     /// The block's language in Markdown: `sh`, `yaml`, `properties`.
@@ -78,7 +80,7 @@ impl Notation {
         }
     }
 
-    /// The name under which the file would have a setting that it lacks.
+    /// Returns the key under which this file would write the Kafka setting `name`.
     pub fn key(&self, name: &str) -> String {
         match self.syntax {
             Syntax::Environment | Syntax::EnvironmentList | Syntax::KubernetesEnvironment | Syntax::Variables => {
@@ -94,7 +96,7 @@ impl Notation {
         }
     }
 
-    /// The lines that set a value. The value is written as the simulator does it.
+    /// Returns the snippet that sets `key` to `value` in this notation. `value` must be in the simulator's format.
     pub fn block(&self, key: &str, value: &str) -> CodeBlock {
         let is_strategy = key.to_lowercase().ends_with("strategy");
         let value = if is_strategy && !matches!(self.syntax, Syntax::Librdkafka | Syntax::DotNet) {
@@ -166,8 +168,8 @@ impl Notation {
         CodeBlock { language, text }
     }
 
-    /// Where the lines of [`Notation::block`] go, if the file owns a topic: `the KafkaTopic`. A change with a tool
-    /// would be undone there, or the topic does not exist yet.
+    /// Names where the lines of [`Notation::block`] go if the file manages a topic, such as `the KafkaTopic`; otherwise
+    /// `None`. For such a topic, a change with a Kafka tool would be reverted, or the topic does not exist yet.
     pub fn owner(&self) -> Option<&'static str> {
         match self.syntax {
             Syntax::StrimziTopic | Syntax::ConfluentTopic => Some("the KafkaTopic"),
@@ -178,7 +180,8 @@ impl Notation {
         }
     }
 
-    /// The lines that give a topic this many copies, in the file that declares it.
+    /// Returns the snippet that sets a topic's replication factor in the file that declares it. `None` if this syntax
+    /// does not declare topics.
     pub fn copies_block(&self, copies: u32) -> Option<CodeBlock> {
         let (language, text) = match self.syntax {
             Syntax::StrimziTopic | Syntax::ConfluentTopic => ("yaml", format!("spec:\n  replicas: {copies}")),
@@ -194,7 +197,7 @@ impl Notation {
         Some(CodeBlock { language, text })
     }
 
-    /// Whether the lines of [`Notation::copies_block`] count for all topics that have this notation.
+    /// Whether the lines of [`Notation::copies_block`] apply to all topics that have this notation.
     pub(crate) fn shares_copies(&self) -> bool {
         self.syntax == Syntax::HelmTopic && !self.prefix.is_empty()
     }
@@ -205,7 +208,7 @@ impl Notation {
     }
 }
 
-/// Puts a line below a path of YAML. `marker` follows the last colon.
+/// Nests `line` under a YAML path. `marker` follows the last colon.
 fn nested(path: &[&str], marker: &str, line: &str) -> String {
     let levels = path.iter().enumerate().map(|(depth, word)| {
         let marker = if depth + 1 == path.len() { marker } else { "" };
@@ -215,7 +218,7 @@ fn nested(path: &[&str], marker: &str, line: &str) -> String {
     levels.chain(["  ".repeat(path.len()) + line]).collect()
 }
 
-/// .NET's client names a setting after one of librdkafka's names for it.
+/// Returns the name of a setting in the .NET client, which is one of librdkafka's names for it in PascalCase.
 fn dotnet_name(name: &str) -> String {
     pascal_case(match name {
         _ if name == Setting::RETRIES.name => "message.send.max.retries",
@@ -230,7 +233,8 @@ fn pascal_case(words: &str) -> String {
     words.split(['.', '-', '_']).map(capitalised).collect()
 }
 
-/// The Java client takes classes where the simulator and librdkafka take words.
+/// Converts assignor names such as `range`, which the simulator and librdkafka use, to the class names that the Java
+/// client needs.
 fn assignor_classes(strategies: &str) -> String {
     let class = |strategy: &str| {
         let name = match strategy {

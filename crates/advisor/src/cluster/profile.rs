@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 /// The profile that is active while no other is.
 pub(crate) const DEFAULT_PROFILE: &str = "default";
-/// Whole names only: `nonprod` and `preprod` are no production.
+/// The profile names that mean production. Only whole names match, so `nonprod` and `preprod` do not.
 const PRODUCTION: [&str; 4] = ["prod", "production", "prd", "live"];
-/// Bounds the depth of an expression, too.
+/// The maximum length of a profile expression, in bytes. This also bounds its nesting depth.
 const LONGEST_EXPRESSION: usize = 200;
 
-/// When a part of a file counts, as in Spring's `Profiles.of`.
+/// The condition on the active profiles under which a section of a file applies, as in Spring's `Profiles.of`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum ProfileExpression {
     Name(String),
@@ -18,7 +18,7 @@ pub(crate) enum ProfileExpression {
     Any(Vec<ProfileExpression>),
 }
 
-/// What a file says about the profiles that are active.
+/// A file's rules for which profiles are active.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct ProfileRules {
     /// `spring.profiles.active`.
@@ -27,14 +27,15 @@ pub(crate) struct ProfileRules {
     pub included: Vec<String>,
     /// `spring.profiles.default`.
     pub default: Vec<String>,
-    /// A profile, and one that it brings along.
+    /// Profile groups, as pairs of a profile and another profile that it activates.
     pub groups: Vec<(String, String)>,
-    /// All profiles for which the file has a part.
+    /// All profiles for which the file has a section.
     pub mentioned: BTreeSet<String>,
 }
 
 impl ProfileExpression {
-    /// Reads `prod & (eu | !us)`. A comma is an `|`. `is_name` decides which names can be kept.
+    /// Parses an expression such as `prod & (eu | !us)`. A comma means `|`. `None` if the text is malformed or too
+    /// long, or has a name that `is_name` rejects.
     pub(crate) fn parse(text: &str, is_name: fn(&str) -> bool) -> Option<Self> {
         if text.len() > LONGEST_EXPRESSION {
             return None;
@@ -99,8 +100,8 @@ impl ProfileRules {
         self.mentioned.extend(later.mentioned.iter().cloned());
     }
 
-    /// What is read until a person chooses: the active profiles, else production, else the default. Commas separate
-    /// several profiles.
+    /// Returns the profiles to use until the user chooses: the active ones, else production, else the default. Commas
+    /// separate several profiles.
     pub(crate) fn first_choice(&self) -> String {
         if !self.active.is_empty() {
             return self.active.join(",");

@@ -1,23 +1,22 @@
-//! The settings that are kept. The engine's catalogue decides which values they can have.
+//! The settings that the advisor keeps from pasted texts. The engine's catalogue decides which values are valid.
 
 use super::Notation;
 use partitura_engine::setup::{Setting, SettingKind};
 use std::collections::BTreeMap;
 
-/// Whose settings they are.
+/// The kind of component to which a set of settings belongs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs)] // Plain data.
 pub enum Role {
-    /// A broker's or a controller's. These include the defaults for topics.
+    /// A broker or a controller. Their settings include the defaults for topics.
     Broker,
-    /// A topic's.
     Topic,
-    /// A producer's.
     Producer,
-    /// A consumer's.
     Consumer,
 }
 
-/// Each value of these is a number or one of a few words, so none can be a host or a password.
+/// The topic settings that are kept. Each value is a number or one of a few keywords, so none can be a host or a
+/// password.
 const OF_TOPICS: &[&str] = &[
     Setting::CLEANUP_POLICY.name,
     Setting::MIN_INSYNC_REPLICAS.name,
@@ -70,7 +69,7 @@ const OF_CONSUMERS: &[&str] = &[
 ];
 
 impl Role {
-    /// The names of the settings that are kept for it.
+    /// The names of the settings that the advisor keeps for this role.
     pub fn settings(self) -> &'static [&'static str] {
         match self {
             Role::Broker => OF_BROKERS,
@@ -80,7 +79,7 @@ impl Role {
         }
     }
 
-    /// The role's word on the screen.
+    /// The role's name as shown to the user.
     pub fn name(self) -> &'static str {
         match self {
             Role::Broker => "broker",
@@ -94,9 +93,9 @@ impl Role {
 /// The settings of the brokers, of one topic, or of one client.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Settings {
-    /// Whose they are.
+    /// The kind of component to which the settings belong.
     pub role: Role,
-    /// How their file would write another one.
+    /// The notation in which the source file would write an additional setting.
     pub notation: Notation,
     values: BTreeMap<&'static str, SettingValue>,
 }
@@ -108,24 +107,24 @@ pub struct SettingValue {
     pub value: String,
     /// The setting's name in the file, such as `spring.kafka.producer.acks`.
     pub key: String,
-    /// How that file writes settings.
+    /// The notation of the file that the value comes from.
     pub notation: Notation,
-    /// Why it has this value.
+    /// Where the value comes from, such as a file, a default or a tool's output.
     pub origin: ValueOrigin,
 }
 
 /// Why a setting has its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ValueOrigin {
-    /// A file has it, or a tool says that it was set there.
+    /// The value is in a file, or a tool reports that it was set explicitly.
     Written,
     /// The value is the default of a placeholder, as in `${ACKS:1}`. A variable can replace it.
     Placeholder,
     /// The value is the default of a library or an image, and differs from that of Kafka.
     Default,
-    /// A tool or a log has printed it, and does not say where it was set.
+    /// A tool or a log printed the value without saying where it was set.
     Printed,
-    /// A tool says that a topic has it from the brokers.
+    /// A tool reports that the topic inherits the value from the brokers.
     Inherited,
 }
 
@@ -139,7 +138,7 @@ pub enum NotKept {
 }
 
 impl Settings {
-    /// No settings.
+    /// Creates an empty set of settings.
     pub fn new(role: Role, notation: Notation) -> Self {
         Self {
             role,
@@ -148,10 +147,10 @@ impl Settings {
         }
     }
 
-    /// Keeps a value. `name` is Kafka's name, and `key` the name in the file.
+    /// Validates and stores a value. `name` is Kafka's name of the setting, and `key` its name in the file.
     ///
     /// # Errors
-    /// If the name or the value is not known. The error does not have the value.
+    /// If the name is unknown or the value is invalid. The error never contains the value.
     pub fn set(&mut self, name: &str, key: &str, value: &str, origin: ValueOrigin) -> Result<(), NotKept> {
         let name = *self
             .role
@@ -169,7 +168,7 @@ impl Settings {
         Ok(())
     }
 
-    /// Takes a value that other settings have checked. `None` forgets the setting.
+    /// Stores a value that has already been validated. `None` removes the setting.
     pub(crate) fn put(&mut self, name: &'static str, value: Option<SettingValue>) {
         match value {
             Some(value) => self.values.insert(name, value),
@@ -177,7 +176,8 @@ impl Settings {
         };
     }
 
-    /// Takes a value of the simulator's own, also of a setting that is read from no text.
+    /// Stores a value that comes from the simulator, without validation. The setting need not be one that is kept from
+    /// pasted texts.
     pub(crate) fn choose(&mut self, name: &'static str, value: String) {
         let value = SettingValue {
             value,
@@ -188,7 +188,8 @@ impl Settings {
         self.values.insert(name, value);
     }
 
-    /// Whether both settings are there that decide what a failure does to a topic.
+    /// Whether both `min.insync.replicas` and `unclean.leader.election.enable` are known. They decide what a failure
+    /// does to a topic.
     pub(crate) fn knows_replication(&self) -> bool {
         self.get(Setting::MIN_INSYNC_REPLICAS).is_some() && self.get(Setting::UNCLEAN_LEADER_ELECTION_ENABLE).is_some()
     }
@@ -203,7 +204,7 @@ impl Settings {
         self.get(name).map(|kept| kept.value.as_str())
     }
 
-    /// The value of a setting that is a number, without its decimals.
+    /// Returns a numeric setting with its decimals truncated. `None` if it is missing or is not a non-negative number.
     pub fn number(&self, name: impl AsRef<str>) -> Option<u64> {
         self.value(name)?.split('.').next()?.parse().ok()
     }
@@ -237,7 +238,8 @@ impl Settings {
     }
 }
 
-/// A number can be beyond what the simulator plays, as `max.poll.interval.ms=2147483647` is. It is kept as it is.
+/// Returns the canonical form of a value, or `None` if it is invalid. A number outside the simulator's range, such as
+/// `max.poll.interval.ms=2147483647`, is kept unchanged.
 fn canonical(name: &str, value: &str) -> Option<String> {
     let setting = Setting::find(name)?;
     let is_number = matches!(setting.kind, SettingKind::Number { .. } | SettingKind::Millis { .. });

@@ -6,7 +6,7 @@ use tiny_sort::stable::sort_by_key;
 /// What is known about a topic.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Topic {
-    /// A valid name of a topic.
+    /// The topic's name, which is always valid in Kafka.
     pub name: String,
     /// The number of partitions that the text states. A filtered output lists fewer.
     pub partition_count: Option<u32>,
@@ -14,31 +14,29 @@ pub struct Topic {
     pub replication_factor: Option<u32>,
     /// The partitions that the text lists, by their index. A topic that is only declared has none.
     pub partitions: Vec<Partition>,
-    /// The topic's settings. Their notation says where a cure must change them: with a tool, or in the file that owns
-    /// the topic.
+    /// The topic's settings. Their notation says where a remedy must change them: with a tool, or in the file that
+    /// manages the topic.
     pub settings: Settings,
-    /// Whether a setting that is missing has Kafka's default. `kafka-topics --describe` prints all others, also
-    /// inherited ones. `kcat -L` prints none.
+    /// Whether every missing setting is known to have Kafka's default. `kafka-topics --describe` prints all non-default
+    /// settings, including inherited ones. `kcat -L` prints none.
     pub has_all_settings: bool,
-    /// Whether each value that is set on the topic itself is known as [`ValueOrigin::Written`], as after
+    /// Whether all topic-level overrides are known and marked [`ValueOrigin::Written`], as after
     /// `kafka-configs --describe`. Any other value is then inherited.
     pub has_all_overrides: bool,
-    /// What a file declares for a topic that a tool has described, too. The other fields have what the tool has
-    /// printed.
+    /// The topic as a file declares it, if a tool has described it too. The other fields then hold the tool's output.
     pub declared: Option<Box<Topic>>,
 }
 
 /// What is known about a partition.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Partition {
-    /// The partition's number.
     pub index: u32,
-    /// The partition's leader.
     pub leader: Leader,
-    /// The partition's replicas in the order of the assignment, with those that a reassignment adds. Each is there
-    /// once, and there is at least one.
+    /// The partition's replicas in assignment order, including those that a reassignment adds. The list has no
+    /// duplicates and is never empty.
     pub replicas: Vec<NodeNumber>,
-    /// The replicas that are in sync, if the text says that. All are in `replicas`, and so is the leader.
+    /// The in-sync replicas, if the text gives them. All are in `replicas`, and so is the leader.
     pub isr: Option<Vec<NodeNumber>>,
     /// The eligible leader replicas (KIP-966).
     pub elr: Vec<NodeNumber>,
@@ -51,17 +49,17 @@ pub struct Partition {
 /// The leader of a partition.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Leader {
-    /// The text does not say it, as a plan for a reassignment does not.
+    /// The text does not name the leader, as in a reassignment plan.
     #[default]
     Unknown,
-    /// The partition has none: the partition is offline.
+    /// The partition has no leader, so it is offline.
     None,
-    /// This broker leads it.
+    /// The broker with this id is the leader.
     Broker(NodeNumber),
 }
 
 impl Partition {
-    /// Takes what this description does not say from an earlier one, unless the partition has changed in between.
+    /// Fills in a missing leader or ISR from an earlier description, unless the partition has changed in between.
     pub(crate) fn complete_from(&mut self, earlier: &Self) {
         if self.replicas != earlier.replicas || ![Leader::Unknown, earlier.leader].contains(&self.leader) {
             return;
@@ -73,7 +71,7 @@ impl Partition {
         }
     }
 
-    /// The brokers that must run: the leader, and those in sync with it. An offline partition shows none.
+    /// Returns the brokers that are known to be running: the leader and the ISR. Empty for an offline partition.
     pub(crate) fn running_replicas(&self) -> impl Iterator<Item = NodeNumber> {
         let leader = match self.leader {
             Leader::Broker(leader) => Some(leader),
@@ -101,7 +99,7 @@ impl Topic {
 
     /// Adds what a later text says about the same topic.
     pub(crate) fn merge(&mut self, mut later: Self) {
-        // A file says what should be, and a tool what is. The tool counts, in either order.
+        // A file gives the desired state, and a tool the actual state. The tool wins, whichever came first.
         if !self.partitions.is_empty() && later.is_declaration() {
             std::mem::swap(self, &mut later);
         }
@@ -139,8 +137,8 @@ impl Topic {
         self.partition_count = count.or(self.partition_count).filter(has_room);
     }
 
-    /// `kafka-topics` prints a value without its origin, and `kafka-configs` prints only the topic's own values.
-    /// Together they show what is inherited, in either order.
+    /// Merges in later settings. `kafka-topics` prints values without their origin, and `kafka-configs` prints only the
+    /// topic's overrides. Together, in either order, they show what is inherited.
     fn merge_settings(&mut self, mut later: Settings, has_all_settings: bool, has_all_overrides: bool) {
         if has_all_settings {
             // A value that has changed shows that the settings were altered in between.
@@ -173,7 +171,7 @@ impl Topic {
             }
         });
         self.settings.merge(later);
-        // The topic exists, so a change of what creates it would do nothing.
+        // The topic already exists, so editing the file that only creates it would have no effect.
         if !self.partitions.is_empty() && self.settings.notation.only_creates() {
             self.settings.notation = Notation::default();
         }

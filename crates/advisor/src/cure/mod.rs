@@ -1,5 +1,5 @@
-//! Cures. A cure is a list of steps in a safe order. Its commands and its run are both made from these steps, so they
-//! cannot differ.
+//! Remedies. A remedy is a list of steps in a safe order. The commands for the user and the simulated run are both made
+//! from these steps, so they cannot differ.
 
 mod planner;
 mod play;
@@ -17,47 +17,50 @@ use std::fmt::Display;
 use std::mem::discriminant;
 use tiny_sort::stable::sort_by_key;
 
-/// What a setting belongs to.
+/// The part of the cluster, or the client, that a setting belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum Subject {
-    /// The topic at this place in [`ClusterState::topics`].
+    /// The topic at this index in [`ClusterState::topics`].
     Topic(usize),
-    /// The brokers.
     Brokers,
     /// The quorum of controllers.
     Controllers,
-    /// The client at this place in [`Cluster::clients`].
+    /// The client at this index in [`Cluster::clients`].
     Client(usize),
-    /// The producers with librdkafka, of which no settings are known.
+    /// The producers that use librdkafka. None of their settings are known.
     Librdkafka,
 }
 
-/// What must be different.
+/// The goal of a remedy: a replica count, new settings, or both.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Change {
-    /// The number of copies that each partition needs at least.
+    /// The minimum number of replicas that each partition needs.
     pub copies: Option<usize>,
-    /// New values, by Kafka's names.
+    /// The settings to change, as pairs of Kafka's name and the new value.
     pub settings: Vec<(&'static str, String)>,
 }
 
-/// The way to a [`Change`].
+/// A remedy: the steps that make a [`Change`] safely, and the partitions that the change puts at risk.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Cure {
-    /// The steps, in their order.
+    /// The steps, in the order in which to take them.
     pub steps: Vec<Step>,
     /// The partitions whose writes would stop if the change were made now, without [`Step::Repair`].
     pub would_stop: PartitionList,
-    /// The offline partitions that would get no leader any more in that case, even when their brokers are back.
+    /// The offline partitions that would stay without a leader, even once their brokers are back, if the change were
+    /// made now.
     pub would_stay_offline: PartitionList,
-    /// The partitions that stop while one of their brokers restarts, if the cure needs that.
+    /// The partitions whose writes stop while one of their brokers restarts. Empty if the remedy needs no broker
+    /// restart.
     pub stopped_by_restart: PartitionList,
 }
 
-/// One step of a cure. Topics are named by their place in [`ClusterState::topics`].
+/// One step of a remedy. Topics are identified by their index in [`ClusterState::topics`].
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub enum Step {
-    /// Starts the brokers that are down, and waits until all copies are in sync.
+    /// Starts the brokers that are down, and waits until all replicas are in sync.
     Repair {
         /// The topic to wait for; `None` for all.
         topic: Option<usize>,
@@ -66,28 +69,26 @@ pub enum Step {
     AddBrokers(Vec<NodeNumber>),
     /// Gives the quorum three voters.
     AddControllers,
-    /// Makes this `min.insync.replicas` the default of the cluster, which the controllers know.
+    /// Sets this `min.insync.replicas` as the cluster-wide default, so that the controllers know it.
     ShareMinimum(String),
-    /// Gives partitions more copies.
+    /// Adds replicas to the partitions of a topic.
     AddReplicas {
-        /// The topic.
+        /// The index of the topic.
         topic: usize,
-        /// The copies that each partition has at least afterwards.
+        /// The minimum number of replicas of each partition afterwards.
         copies: usize,
-        /// Whether the topic exists, so that it takes a reassignment. Otherwise its file changes.
+        /// Whether the topic exists, and so needs a reassignment. Otherwise only the file that declares it changes.
         is_reassignment: bool,
-        /// The partitions that change, by their index.
+        /// The partitions that get new replicas, sorted by partition index.
         moves: Vec<Move>,
     },
     /// Changes a setting.
     Set {
-        /// Whose it is.
         subject: Subject,
-        /// Kafka's name.
+        /// Kafka's name for the setting.
         name: &'static str,
-        /// The new value.
         value: String,
-        /// Whether a running cluster takes it at once. Otherwise it counts from the next start.
+        /// Whether a running cluster applies the setting at once. Otherwise it takes effect at the next start.
         is_dynamic: bool,
     },
     /// Makes librdkafka hash keys as Java does.
@@ -150,7 +151,7 @@ impl Change {
 }
 
 impl Cure {
-    /// What is different at its end: `3 copies`, `min.insync.replicas=2`.
+    /// Lists the net changes that the remedy makes, such as `3 replicas` and `min.insync.replicas=2`.
     pub fn changes(&self) -> Vec<String> {
         let is_set_again = |index: usize, name: &str| {
             self.steps[index + 1..]
@@ -170,7 +171,7 @@ impl Cure {
         steps.into_iter().filter_map(words).collect()
     }
 
-    /// Whether both have the same kinds of steps in the same order.
+    /// Whether both remedies have the same kinds of steps in the same order.
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         self.steps
             .iter()
@@ -178,7 +179,7 @@ impl Cure {
             .eq(other.steps.iter().map(discriminant))
     }
 
-    /// The replicas of a partition at the end; none if it keeps its own.
+    /// Returns the replicas of partition `index` after the remedy, or an empty slice if they do not change.
     pub(crate) fn replicas_after(&self, index: u32) -> &[NodeNumber] {
         let after = self.steps.iter().find_map(|step| match step {
             Step::AddReplicas { moves, .. } => {
@@ -190,7 +191,7 @@ impl Cure {
     }
 }
 
-/// What a person must know before these cures.
+/// Returns the warnings that the user must read before applying these remedies.
 pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
     let mut cautions = Vec::new();
     let added = cures.iter().flat_map(|cure| &cure.steps).filter_map(|step| match step {
@@ -206,7 +207,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         };
         cautions.push(format!("The fix needs {needed}. The paste shows only {known}."));
     }
-    // The cures of several clients name the same partitions.
+    // The remedies of several clients can list the same partitions, so the lists are merged.
     let together = |list: fn(&Cure) -> &PartitionList| {
         let topics: BTreeMap<_, _> = cures
             .iter()

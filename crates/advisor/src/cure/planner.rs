@@ -1,4 +1,4 @@
-//! Finds the steps of a cure, in an order that stops no writes.
+//! Plans the steps of a remedy, in an order that stops no writes.
 
 use super::{Change, Cure, Move, Step, Subject};
 use crate::cluster::NodeNumber;
@@ -11,12 +11,12 @@ use std::collections::BTreeMap;
 
 const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
-/// Plans the cures of one rule. It spreads their new copies over the brokers.
+/// Plans the remedies for one risk rule, and spreads their new replicas over the brokers.
 pub(crate) struct Planner<'s> {
     state: &'s ClusterState,
-    /// The number of the zone of each broker.
+    /// The zone index of each broker.
     zones: OnceCell<BTreeMap<NodeNumber, usize>>,
-    /// The new copies that each broker has got so far.
+    /// The number of new replicas assigned to each broker so far.
     added: BTreeMap<NodeNumber, usize>,
 }
 
@@ -58,7 +58,8 @@ impl<'s> Planner<'s> {
         cure
     }
 
-    /// A restart of the brokers, and a producer's change to `acks=all`, need enough copies in sync in all topics.
+    /// Records in `cure` the partitions whose writes a broker restart or a switch to `acks=all` would stop. Adds a
+    /// repair step first if needed.
     fn check_topics(&self, cure: &mut Cure, subject: Subject, change: &Change) {
         let mut is_unwell = false;
         for topic in self
@@ -104,7 +105,8 @@ impl<'s> Planner<'s> {
             value: value.to_string(),
             is_dynamic: true,
         };
-        // A new copy raises the effective minimum at once, long before it is in sync (`Partition.effectiveMinIsr`).
+        // A new replica raises the effective minimum ISR at once, long before it is in sync
+        // (`Partition.effectiveMinIsr`).
         let fewest = moves.iter().map(|one| one.before.len()).min();
         if let Some(fewest) = fewest.filter(|fewest| exists && *fewest < topic.minimum()) {
             cure.steps.push(set_minimum(fewest.min(minimum)));
@@ -122,7 +124,8 @@ impl<'s> Planner<'s> {
         cure.steps.extend(settings);
     }
 
-    /// Whether the cure must wait for brokers and copies. Notes the partitions that would stop otherwise.
+    /// Whether the remedy must first wait for brokers to start and replicas to catch up. Records in `cure` the
+    /// partitions that would otherwise stop or stay offline.
     fn needs_repair(&self, cure: &mut Cure, topic: &TopicState, moves: &[Move], minimum: usize) -> bool {
         let mut must_wait = false;
         for partition in &topic.partitions {
@@ -144,7 +147,7 @@ impl<'s> Planner<'s> {
             // A reassignment ends only when all its replicas are in sync.
             must_wait |= moved.is_some() && (!partition.is_healthy() || running < added_replicas.len());
             must_wait |= partition.is_moving && (minimum != topic.minimum() || !moves.is_empty());
-            // Each change of the minimum makes the controller forget the eligible replicas (KIP-966).
+            // Each change of `min.insync.replicas` makes the controller forget the eligible leader replicas (KIP-966).
             if minimum != topic.minimum() || !moves.is_empty() {
                 must_wait |= partition.leader.is_none() || !partition.elr.is_empty();
                 if partition.leader.is_none() && !partition.elr.is_empty() && minimum != topic.minimum() {
@@ -155,8 +158,8 @@ impl<'s> Planner<'s> {
         must_wait || !cure.would_stop.is_empty()
     }
 
-    /// Fills each partition up to `copies`: with brokers that run, those of other zones first, and those that got
-    /// fewest.
+    /// Assigns new replicas until each partition has `copies`. Prefers running brokers, then those in other zones, then
+    /// those with the fewest new replicas.
     fn moves(&mut self, topic: &TopicState, copies: usize, new_brokers: &[NodeNumber]) -> Vec<Move> {
         let zone_of = self.zones.get_or_init(|| {
             let numbered = zones(self.state).into_iter().enumerate();

@@ -1,23 +1,24 @@
-//! The steps of a topic's cure as the actions of a run.
+//! Turns the steps of a topic's remedy into the actions of a simulated run.
 
 use super::{Cure, Step};
 use crate::stage::{READY_MS, Stage, place};
 use partitura_format::joined;
 use partitura_run::trial::Script;
 
-/// The time for one command. The logs of a run are short, so a new copy is soon in sync.
+/// The time allowed for one command. The logs of a simulated run are short, so a new replica is soon in sync.
 const STEP_MS: u64 = 1_500;
 
 impl Cure {
-    /// Adds the steps to the second of two runs. Both runs are repaired: first, if the cure says so, and else after it.
-    /// Returns the millisecond from which both are healthy.
+    /// Adds the remedy's steps to the script `right`. In both scripts, brokers that are down start and replicas catch
+    /// up: at the repair step if there is one, otherwise at the end. Returns the time in milliseconds from which both
+    /// runs are healthy.
     pub(crate) fn play(&self, stage: &Stage, [left, right]: &mut [Script; 2]) -> u64 {
         let mut now_ms = READY_MS + 100;
         let repair = |now_ms, scripts: [&mut Script; 2]| scripts.map(|script| stage.repair(script, now_ms))[0];
         for step in &self.steps {
             match step {
                 Step::Repair { .. } => now_ms = repair(now_ms, [&mut *left, &mut *right]),
-                // The stage has all brokers that the copies need.
+                // The simulated cluster already has all brokers that the new replicas need.
                 Step::AddBrokers(_) | Step::AddControllers | Step::ShareMinimum(_) | Step::HashLikeJava => {}
                 Step::AddReplicas {
                     is_reassignment: true, ..

@@ -1,4 +1,4 @@
-//! A partition that gets far more records than the others. [`Heat`] says what is hot.
+//! Diagnoses a hot partition: one that gets far more records than the others. [`Heat`] has the thresholds.
 
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, Pace, Rates};
@@ -7,11 +7,11 @@ use partitura_format::{capitalised, for_count, percent_rounded};
 use partitura_run::symptom::Heat;
 use std::collections::BTreeMap;
 
-/// Fewer records say little about the shares of a topic.
+/// The minimum number of records needed to judge the skew between a topic's partitions.
 const MIN_RECORDS: f64 = 1_000.0;
 const KEYS: &str = "Offsets do not show whether that is one hot key, or many keys that meet there.";
 
-/// By what came between two readings.
+/// Diagnoses hot partitions from the produce rates between two offset snapshots.
 pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
     let behind = rates.members_at(Pace::FallsBehind);
     let owners_of = |hot: &[u32]| -> Vec<_> {
@@ -22,7 +22,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
     };
     let mut hot = at_least(Heat::Hot, &rates.written);
     if hot.is_empty() && behind.clone().count() < rates.members.len() {
-        // While others keep up, a smaller excess is hot if it is more than a member can process.
+        // If other members keep up, a smaller skew counts as hot when the partition gets more than its owner can
+        // process.
         hot = at_least(Heat::Warm, &rates.written);
         hot.retain(|index| {
             owners_of(&[*index])
@@ -68,7 +69,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
     Some(Diagnosis::new(Cause::HotPartition, health, load, hot, text, KEYS))
 }
 
-/// By the end offsets of one reading. They count all records since a partition was made.
+/// Diagnoses hot partitions from the log end offsets of one snapshot, which count all records since each partition was
+/// created.
 pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
     let ends = load.end_offsets();
     let worst = load
@@ -77,7 +79,8 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
         .map(|(index, _)| index);
     let mut hot = at_least(Heat::Hot, &ends);
     if hot.is_empty() {
-        // A smaller excess counts if the lag is there, and no other partition has got half as much.
+        // A smaller skew counts if the partition has the largest lag, and no other partition has more than half as many
+        // records.
         let dwarfs = |own: &u32| ends.iter().all(|(index, end)| index == own || 2.0 * end <= ends[own]);
         hot = at_least(Heat::Warm, &ends);
         hot.retain(|index| Some(*index) == worst && dwarfs(index));
@@ -92,7 +95,7 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
         for_count(hot.len(), "has", "have"),
         share(&hot, &ends),
     );
-    // New partitions get the next numbers, so the first ones can be fuller without a hot key.
+    // Partitions that were added later have higher indexes, so the first ones can be fuller without a hot key.
     let are_first = hot.iter().copied().eq(0..hot.len() as u32);
     let are_alike = hot
         .iter()
@@ -125,7 +128,7 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
     ))
 }
 
-/// The partitions whose share of these records has this heat or more.
+/// Returns the partitions whose share of `records` is rated `heat` or hotter.
 fn at_least(heat: Heat, records: &BTreeMap<u32, f64>) -> Vec<u32> {
     let (total, count) = (records.values().sum::<f64>(), records.len());
     let heat_of = |own: f64| Heat::from_fair_shares((1_000.0 * own / total * count as f64) as u64, count as u64);

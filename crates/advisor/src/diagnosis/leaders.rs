@@ -1,4 +1,5 @@
-//! A broker that leads far more than its share. A leader takes all writes of its partition, and usually all reads.
+//! Diagnoses a broker that leads far more than its share of partitions. A leader takes all writes of its partition, and
+//! usually all reads.
 
 use super::{Cause, Diagnosis, Health};
 use crate::cluster::NodeNumber;
@@ -8,10 +9,11 @@ use partitura_format::for_count;
 use partitura_run::symptom::Heat;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Fewer partitions can meet on one broker by chance.
+/// The minimum number of partitions for this diagnosis. Fewer can have the same leader by chance.
 const MIN_PARTITIONS: usize = 3;
 
-/// Of the whole cluster. If that is even, of each topic whose partitions all have one leader.
+/// Diagnoses leader skew across the whole cluster. If there is none, checks each topic whose partitions all have the
+/// same leader.
 pub(super) fn uneven(state: &ClusterState) -> Vec<Diagnosis> {
     let topics = topics_with_leaders(state);
     if let Some(diagnosis) = of_topics(&topics) {
@@ -23,7 +25,7 @@ pub(super) fn uneven(state: &ClusterState) -> Vec<Diagnosis> {
     alone.filter_map(|topic| of_topics(&[topic])).collect()
 }
 
-/// The topics of which the paste shows all leaders.
+/// Returns the topics for which the pasted text shows the leader of every partition.
 pub(crate) fn topics_with_leaders(state: &ClusterState) -> Vec<&TopicState> {
     let is_shown = |topic: &&TopicState| topic.origin == TopicOrigin::Described && topic.knows_isr && topic.is_whole();
     state.topics.iter().filter(is_shown).collect()
@@ -48,7 +50,7 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     let partitions = partitions.filter(|partition| partition.leader.is_some());
     let leaders = partitions.clone().filter_map(|partition| partition.leader);
     let (all, (broker, most)) = (leaders.clone().count(), most_led(leaders.clone())?);
-    // A broker that is in sync nowhere cannot lead, and has a finding of its own.
+    // A broker that is in no ISR cannot lead, and is reported separately.
     let able: BTreeSet<NodeNumber> = partitions.clone().flat_map(|one| one.isr.iter().copied()).collect();
     let brokers = able.len().min(all) as u64;
     let heat = Heat::from_fair_shares(1_000 * most as u64 * brokers / all as u64, brokers);
@@ -57,7 +59,7 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
         (partition.leader != Some(preferred) && partition.isr.contains(&preferred)).then_some(preferred)
     });
     let leading: BTreeSet<NodeNumber> = leaders.collect();
-    // So it is after a restart: the broker is back, and leads nothing.
+    // This is typical after a restart: the broker is back, but leads nothing.
     let has_idle_broker = heat >= Heat::Warm && waiting.clone().any(|preferred| !leading.contains(&preferred));
     let can_move = |topic: &&TopicState| led(topic, Some(broker)).any(|one| one.isr.len() > 1);
     if all < MIN_PARTITIONS || !(heat.is_hot() || has_idle_broker) || !topics.iter().any(can_move) {

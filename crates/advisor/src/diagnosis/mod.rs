@@ -1,4 +1,5 @@
-//! Why a group lags, and where the load is uneven. It is read from one or two readings, and needs no run.
+//! Diagnoses why a consumer group lags, and where the load is uneven. Works from one or two snapshots of the group's
+//! offsets, without a simulated run.
 
 mod hot;
 mod leaders;
@@ -15,35 +16,36 @@ use crate::words::{and_list, count};
 use partitura_format::for_count;
 use serde::Serialize;
 
-/// In one reading, a smaller lag can be the records since the last commit.
+/// The smallest lag, in records, that counts in a single offset snapshot. Less may just be the records since the last
+/// commit.
 const NOTABLE_LAG: u64 = 1_000;
 
-/// One thing that the offsets or the leaders show.
+/// A finding about consumer lag or uneven load, derived from a group's offsets or from the partition leaders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct Diagnosis {
-    /// The kind of the diagnosis.
     pub cause: Cause,
-    /// How bad it is.
+    /// The severity of the diagnosis.
     pub health: Health,
-    /// The name of the group. Leaders have none.
+    /// The name of the consumer group. `None` for a diagnosis about leaders.
     pub group: Option<String>,
-    /// The name of the topic. It is empty if it is about all topics, or if no offsets of the group are known.
+    /// The name of the topic. Empty if the diagnosis is about all topics, or if no offsets of the group are known.
     pub topic: String,
-    /// The partitions that it is about.
+    /// The indexes of the affected partitions.
     pub partitions: Vec<u32>,
     /// The diagnosis in sentences, with its numbers.
     pub text: String,
-    /// What the paste cannot tell, and what would tell it.
+    /// A caveat for the user: what the pasted text cannot show, and how to find it out.
     pub doubt: String,
 }
 
-/// How bad something is that is so now.
+/// The severity of a finding about the cluster's current state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Health {
     /// Something does not work.
     Broken,
-    /// Something works badly, or one reading suggests that it does not work.
+    /// Something works badly, or a single offset snapshot suggests that it does not work.
     Warning,
     /// All is well.
     Well,
@@ -57,11 +59,11 @@ pub enum Health {
 pub enum Cause {
     /// A partition gets far more records than the others.
     HotPartition,
-    /// The members process fewer records than come.
+    /// The group's members process records more slowly than they are produced.
     TooSlow,
     /// A member falls behind because it has more partitions than others.
     UnevenMembers,
-    /// A member falls behind with a load that another one manages.
+    /// A member falls behind at a load that another member can handle.
     SlowMember,
     /// The group commits nothing in some partitions.
     StuckPartition,
@@ -75,14 +77,14 @@ pub enum Cause {
     IdleConsumers,
     /// The lag shrinks.
     CatchingUp,
-    /// One reading has a lag, and does not show why.
+    /// A single offset snapshot shows a lag, but not its cause.
     UnexplainedLag,
     /// One broker leads far more than its share.
     UnevenLeaders,
 }
 
 impl Diagnosis {
-    /// All diagnoses, the worst first. Equal ones keep the order of the groups.
+    /// Returns all diagnoses, the most severe first. Those of equal severity keep the order of `groups`.
     pub(crate) fn all(state: &ClusterState, groups: &[GroupLoad], has_keys: bool) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         for load in groups {
@@ -90,7 +92,8 @@ impl Diagnosis {
                 if diagnosis.cause == Cause::HotPartition && diagnosis.health != Health::Note && !has_keys {
                     diagnosis.doubt += " Paste the topic's keys to learn that.";
                 }
-                // Idle members are the same in each topic, and a hot partition for each group that keeps up.
+                // Skip duplicates: idle members recur for each topic of a group, and a hot partition for each group
+                // that keeps up.
                 let keeps_up = diagnosis.health != Health::Broken && load.lag() < Some(NOTABLE_LAG);
                 let is_repeated = |known: &Self| match diagnosis.cause {
                     cause if cause != known.cause => false,
@@ -122,7 +125,7 @@ impl Diagnosis {
         }
     }
 
-    /// `A hot partition: billing, parcels`
+    /// The heading of the diagnosis, such as `A hot partition: billing, parcels`.
     pub fn title(&self) -> String {
         let name = match self.cause {
             Cause::HotPartition => "A hot partition",
@@ -144,7 +147,7 @@ impl Diagnosis {
         format!("{name}{}{names}", if names.is_empty() { "" } else { ": " })
     }
 
-    /// The title of the lesson that explains it, and its link without `#`.
+    /// Returns the title and the link (without `#`) of the lesson that explains the cause, if there is one.
     pub fn lesson(&self) -> Option<(&'static str, &'static str)> {
         match self.cause {
             Cause::HotPartition => Some(("A hot key, and its salt", "v1;scenario=celebrity-ad")),
@@ -198,7 +201,7 @@ fn idle(load: &GroupLoad) -> Option<Diagnosis> {
     (idle > 0).then(|| Diagnosis::new(Cause::IdleConsumers, Health::Warning, load, Vec::new(), text, doubt))
 }
 
-/// `partition 3`, `partitions 1 and 3`
+/// Formats partition indexes as `partition 3` or `partitions 1 and 3`.
 fn partitions(indexes: &[u32]) -> String {
     format!(
         "{} {}",

@@ -4,17 +4,19 @@ use super::{Cause, Diagnosis, Health};
 use crate::load::GroupLoad;
 use partitura_format::time_exact;
 
-/// A smaller number without a unit is the index of a retry topic, and not its delay in milliseconds.
+/// The smallest number without a unit in a topic name that is read as a delay. A smaller one is the index of the retry
+/// topic.
 const MIN_DELAY_MS: u64 = 100;
 
-/// Replaces the diagnosis of a standstill, if the delay of a retry topic can explain it.
+/// Replaces the diagnosis of a stalled group if the delay of a retry topic can explain the stall. Otherwise returns it
+/// unchanged.
 pub(super) fn explain(standstill: Diagnosis, load: &GroupLoad) -> Diagnosis {
     let name = load.topic.to_lowercase();
     let Some((_, suffix)) = name.rsplit_once("retry").filter(|_| !load.has_no_owner) else {
         return standstill;
     };
     let (health, delay) = match delay_ms(suffix) {
-        // The first waiting record has become due between the two readings.
+        // The delay is shorter than the time between the two snapshots, so it cannot explain the stall.
         Some(delay_ms) if delay_ms < u64::from(load.seconds) * 1_000 => return standstill,
         Some(delay_ms) => (
             Health::Note,

@@ -1,22 +1,25 @@
-//! Members that process fewer records than come, although no partition of theirs is hot.
+//! Diagnoses group members that process records more slowly than they are produced, although none of their partitions
+//! is hot.
 
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, MemberRates, Pace, Rates};
 use crate::words::{count, per_second};
 use partitura_format::{grouped, time_up};
 
-/// In one reading, a lag is large from this many records in a partition, if that is a thousandth of all its records.
+/// The smallest lag of a partition, in records, that counts as large in a single snapshot. The lag must also be at
+/// least a thousandth of the log end offset.
 const LARGE_LAG: u64 = 10_000;
 const WHY_SLOW: &str = "The paste does not show where the time goes: to the work on a record, to a service that it \
                         calls, or to rebalances.";
 
-/// By two readings. The owners of the `hot` partitions are explained already.
+/// Diagnoses slow members, or a shrinking lag, from the rates between two offset snapshots. Skips the owners of the
+/// `hot` partitions, whose lag is already explained.
 pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<Diagnosis> {
     if rates.member_limit().is_none() {
         return catching_up(load, rates);
     }
     let is_explained = |member: &&MemberRates| hot.iter().any(|index| member.partitions.contains(index));
-    // A lag that only stays is no sign of a limit if another member processes far more.
+    // A constant lag does not show that a member is at capacity if another member processes far more.
     let most = rates.members.iter().map(|member| member.committed).fold(0.0, f64::max);
     let is_at_limit = |member: &&MemberRates| member.growth() > 0.0 || member.committed > most / 2.0;
     let behind = rates.members_at(Pace::FallsBehind).filter(is_at_limit);
@@ -101,7 +104,7 @@ fn catching_up(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
     ))
 }
 
-/// By one reading, which cannot tell why.
+/// Reports a notable lag from a single offset snapshot, which cannot show the cause.
 pub(super) fn by_lag(load: &GroupLoad) -> Option<Diagnosis> {
     let behind = load.lags.iter().filter(|(_, lag)| **lag >= NOTABLE_LAG);
     let indexes: Vec<u32> = behind.clone().map(|(index, _)| *index).collect();

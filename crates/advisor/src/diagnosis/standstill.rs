@@ -1,4 +1,4 @@
-//! Partitions in which records wait, and nothing is committed.
+//! Diagnoses stalled consumption: partitions in which records wait and nothing is committed.
 
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::cluster::GroupState;
@@ -9,7 +9,8 @@ use partitura_format::{capitalised, for_count};
 const WHY_STUCK: &str = "The paste does not show why: a record that fails again and again, a consumer that hangs, an \
                          open transaction, or commits that are rare. Look at the log of the consumer.";
 
-/// What the readings prove: the commits stand, or the partitions have no owner.
+/// Diagnoses a stall that the offset snapshots prove: the committed offsets do not advance, or the partitions have no
+/// owner.
 pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
     let (group, topic) = (load.label(), &load.topic);
     let waiting = load.lags.iter().filter(|(_, lag)| **lag >= STUCK_LAG);
@@ -66,7 +67,8 @@ pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
     ))
 }
 
-/// What one reading suggests: at most half of the partitions have a lag, and the others have next to none.
+/// Diagnoses partitions that a single offset snapshot suggests are stuck: at most half of the partitions have a lag,
+/// and the others have almost none.
 pub(super) fn suspected(load: &GroupLoad) -> Option<Diagnosis> {
     let (_, most) = load.worst().filter(|(_, lag)| *lag >= NOTABLE_LAG)?;
     let behind = load.lags.iter().filter(|(_, lag)| **lag > most / 50);

@@ -1,5 +1,5 @@
-//! *If this fails*: what stops with each broker and each zone. It is counted by the controller's own rules, without a
-//! run.
+//! The table *If this fails*: what stops when each broker or zone fails. It is computed with the controller's election
+//! rules, without a simulated run.
 
 mod outcome;
 mod zones;
@@ -15,23 +15,24 @@ use partitura_format::capitalised;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
-/// A row for each broker and each zone.
+/// The effects of a failure, with a row for each broker and each zone.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FailureTable {
-    /// The brokers, and then the zones. There are none if no partition has a leader.
+    /// The rows of the brokers, then those of the zones. Empty if no partition has a leader.
     pub rows: Vec<FailureRow>,
-    /// Sentences about what the metrics rest on.
+    /// Notes for the user on the assumptions behind the table.
     pub notes: Vec<String>,
 }
 
-/// What changes when some brokers fail together. A partition that is offline or refuses writes already does not count.
+/// The effects of some brokers failing together. A partition that is already offline, or already refuses writes, is not
+/// counted as such.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FailureRow {
-    /// `Broker 3`, or `Zone a (1, 4)`.
+    /// The row's label, such as `Broker 3` or `Zone a (1, 4)`.
     pub label: String,
     /// The brokers that fail.
     pub brokers: Vec<NodeNumber>,
-    /// Whether they are all down already. Nothing changes then.
+    /// Whether all the row's brokers are already down, so that nothing changes.
     pub is_down: bool,
     /// Whether no controller is left to elect leaders.
     pub loses_quorum: bool,
@@ -47,15 +48,15 @@ pub struct FailureRow {
     pub new_leader: PartitionList,
 }
 
-/// A column of the table.
+/// A column of the failure table.
 pub struct FailureColumn {
     /// The column's heading.
     pub name: &'static str,
     /// The column's name in JSON.
     pub field: &'static str,
-    /// Whether a partition in it is harmed.
+    /// Whether the column lists partitions that are harmed, and not just given a new leader.
     pub is_harm: bool,
-    /// The column's cell in a row.
+    /// Returns the column's cell in a row.
     pub cell: fn(&FailureRow) -> &PartitionList,
 }
 
@@ -70,7 +71,7 @@ pub const FAILURE_COLUMNS: [FailureColumn; 5] = [
 ];
 
 impl FailureTable {
-    /// Counts the partitions of all topics whose copies are known.
+    /// Builds the table from the partitions of all topics whose replication factor is known.
     pub fn from_state(state: &ClusterState) -> Self {
         let mut partitions = state.placed_topics().flat_map(|topic| &topic.partitions).peekable();
         if partitions.peek().is_none() {

@@ -1,4 +1,4 @@
-//! What becomes of one partition when brokers fail. The engine's controller decides it.
+//! Works out what happens to one partition when brokers fail, with the election rules of the engine's controller.
 
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, PartitionShape, ReplicaSet, TopicState};
@@ -12,23 +12,23 @@ use std::collections::BTreeMap;
 pub struct PartitionOutcome {
     /// The partition's leader afterwards.
     pub leader: Option<NodeNumber>,
-    /// Whether it had a leader, and has none now.
+    /// Whether the partition had a leader, and has none after the failure.
     pub goes_offline: bool,
-    /// Whether it has a leader, and has stopped to acknowledge writes with `acks=all`.
+    /// Whether the partition still has a leader, but has stopped acknowledging writes with `acks=all`.
     pub starts_refusing: bool,
-    /// Whether its new leader was neither in sync nor eligible.
+    /// Whether the new leader was neither in the ISR nor an eligible leader replica.
     pub is_unclean: bool,
-    /// Whether all its copies are on the failed brokers.
+    /// Whether all replicas of the partition are on the failed brokers.
     pub is_only_replica: bool,
 }
 
-/// Works out the elections of a cluster, and remembers them.
+/// Works out the leader elections that follow broker failures in a cluster, and caches the results.
 pub struct Elections<'s> {
     state: &'s ClusterState,
     known: BTreeMap<Failure, Aftermath>,
 }
 
-/// A partition before a failure, as far as an outcome depends on it.
+/// The state of a partition before a failure, reduced to what the outcome depends on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct PartitionStanding {
     shape: PartitionShape,
@@ -37,7 +37,7 @@ pub(super) struct PartitionStanding {
     is_unclean: bool,
 }
 
-/// All that an outcome depends on.
+/// All inputs that the outcome of a failure depends on. This is the cache key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Failure {
     failed: ReplicaSet,
@@ -53,7 +53,7 @@ struct Aftermath {
 }
 
 impl<'s> Elections<'s> {
-    /// Nothing is worked out yet.
+    /// Starts with an empty cache.
     pub fn new(state: &'s ClusterState) -> Self {
         Self {
             state,
@@ -61,13 +61,13 @@ impl<'s> Elections<'s> {
         }
     }
 
-    /// What becomes of a partition of the cluster if these brokers fail together.
+    /// Returns what happens to `partition` if the brokers in `failed` fail together.
     pub fn outcome(&mut self, topic: &TopicState, partition: &PartitionNow, failed: &[NodeNumber]) -> PartitionOutcome {
         let standing = self.standing(topic, partition);
         self.outcome_from(standing, partition, failed)
     }
 
-    /// What all failures of a partition start from.
+    /// Returns the state of `partition` before any failure, as input for `outcome_from`.
     pub(super) fn standing(&self, topic: &TopicState, partition: &PartitionNow) -> PartitionStanding {
         PartitionStanding {
             shape: PartitionShape::from_partition(partition),
@@ -89,7 +89,7 @@ impl<'s> Elections<'s> {
             standing,
         };
         let after = *self.known.entry(failure).or_insert_with(|| failure.aftermath());
-        // A copy that a reassignment adds counts once it is in sync.
+        // A replica that a reassignment is adding only counts once it is in sync.
         let is_copy = |id: &&NodeNumber| !partition.adding.contains(id) || partition.isr.contains(id);
         PartitionOutcome {
             leader: after.leader.map(|place| partition.replicas[usize::from(place.0)]),
@@ -110,7 +110,7 @@ impl Failure {
             is_unclean,
         } = self.standing;
         let mut before = shape.state();
-        // Only the leaders are asked for. A reassignment that is under way stays so.
+        // Only the election matters here, so a reassignment in progress must not complete.
         before.adding = [].into();
         let accepted = before.leader.is_some() && !before.is_under_min_isr(needed);
         if !self.has_controller || before.leader.is_none() {

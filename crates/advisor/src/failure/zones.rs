@@ -5,7 +5,7 @@ use crate::state::{ClusterState, TopicOrigin};
 use partitura_format::joined;
 use std::collections::BTreeMap;
 
-/// With more brokers, no zones are guessed.
+/// Zones are only guessed for clusters with at most this many brokers.
 const MAX_BROKERS: usize = 1_000;
 
 /// Brokers that can fail together.
@@ -15,21 +15,21 @@ pub struct Zone {
     pub name: Option<String>,
     /// The zone's brokers, ascending.
     pub brokers: Vec<NodeNumber>,
-    /// Whether it was guessed from the placement.
+    /// Whether the zone was guessed from the replica placement.
     pub is_guess: bool,
 }
 
 impl Zone {
-    /// `Zone a (1, 4)`
+    /// The zone's label, such as `Zone a (1, 4)`.
     pub fn label(&self) -> String {
         let name = self.name.as_ref().map_or_else(String::new, |name| format!("{name} "));
         format!("Zone {name}({})", joined(&self.brokers, ", "))
     }
 }
 
-/// The racks, if each broker has one. Otherwise a guess, or none: a describe prints no racks. But brokers of one rack
-/// never share a partition, unless it has more copies than there are racks (KIP-36). The guess needs exactly that
-/// pattern.
+/// Returns the racks if every broker has one. Otherwise guesses the zones, because a topic describe prints no racks:
+/// brokers of one rack never share a partition, unless it has more replicas than there are racks (KIP-36). Returns no
+/// zones unless the placement has exactly that pattern.
 pub fn zones(state: &ClusterState) -> Vec<Zone> {
     let (ids, racks) = (&state.brokers.ids, &state.brokers.racks);
     let zone = |brokers: Vec<NodeNumber>, is_guess| Zone {

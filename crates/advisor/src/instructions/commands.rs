@@ -1,4 +1,4 @@
-//! The steps of a cure as commands and as lines of the files that were pasted.
+//! Renders the steps of a remedy as shell commands, and as lines for the files that the user pasted.
 
 use super::shared_step::SharedStep;
 use super::{Block, Instructions};
@@ -13,9 +13,9 @@ use partitura_engine::setup::Setting;
 use partitura_format::{for_count, joined, listed};
 use std::collections::BTreeSet;
 
-/// How the commands name the cluster.
+/// The option that points each generated command at the cluster.
 pub(crate) const SERVER: &str = r#"--bootstrap-server "$BOOTSTRAP""#;
-/// Bytes per second for the copying of a reassignment.
+/// The replication throttle of a reassignment, in bytes per second.
 const THROTTLE: u32 = 20_000_000;
 
 pub(crate) fn shell(text: String) -> Block {
@@ -42,7 +42,7 @@ pub(super) fn for_each(topics: &[&TopicState], command: impl Fn(&str) -> String)
     })
 }
 
-/// All names, because a cure must leave none out.
+/// Lists the names of all `topics`. The list is never shortened, because a remedy must leave none out.
 pub(super) fn names(topics: &[&TopicState]) -> String {
     listed(topics.iter().map(|topic| &topic.name))
 }
@@ -51,7 +51,7 @@ pub(super) fn text(text: impl Into<String>) -> Block {
     Block::Text(text.into())
 }
 
-/// The three parts of one step.
+/// The instructions for one step: how to make it, check it and undo it.
 #[derive(Default)]
 pub(super) struct Parts {
     pub(super) change: Vec<Block>,
@@ -60,7 +60,8 @@ pub(super) struct Parts {
 }
 
 impl Risk {
-    /// The cures of all its cases. `verdict` is `None` while the runs are played.
+    /// Returns the instructions for the remedies of all cases of this risk. `verdict` is `None` while the simulation is
+    /// still running.
     pub fn instructions(&self, report: &Report, verdict: Option<&Verdict>) -> Instructions {
         let steps = SharedStep::all(self, report);
         let mut all: Vec<Parts> = steps.iter().map(|step| parts(report, step)).collect();
@@ -78,7 +79,7 @@ impl Risk {
         let mut topics: Vec<&TopicState> = steps.iter().flat_map(|step| &step.topics).copied().collect();
         topics.retain(|topic| topic.origin != TopicOrigin::StandIn && named.insert(topic.name.clone()));
         check.extend((!topics.is_empty()).then(|| for_each(&topics, describe)));
-        // A remark about the brokers' setting does not fit a cure that changes a topic instead.
+        // A remark about the brokers' setting does not fit a remedy that changes a topic instead.
         let is_for_topic = |step: &Step| matches!(step, Step::AddReplicas { .. });
         let remark = self
             .rule
@@ -154,7 +155,8 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
     }
 }
 
-/// Only a dynamic quorum takes a new voter while it runs (KIP-853).
+/// Returns the instructions for moving to three controllers. Only a dynamic quorum can add a voter while it runs
+/// (KIP-853).
 fn controllers(report: &Report) -> Parts {
     let tool = format!("kafka-metadata-quorum.sh {SERVER}");
     let mut change = vec![text(
@@ -177,7 +179,8 @@ fn controllers(report: &Report) -> Parts {
     }
 }
 
-/// Without `topics` it waits for all.
+/// Returns the instructions to start the brokers that are down and wait until `topics` are in sync. An empty `topics`
+/// means all topics.
 fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
     let (down, mut change) = (&report.state.brokers.down, Vec::new());
     let mut partitions = topics.iter().flat_map(|topic| &topic.partitions);
@@ -216,7 +219,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
 fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: Parts) -> Parts {
     let topics = &shared.topics;
     let commands = |file: &str, replicas: fn(&Move) -> &Vec<u32>| {
-        // Of several topics, each has one line.
+        // With several topics, the JSON has one line per topic instead of one per partition.
         let (more, between) = if topics.len() > 1 { ("-etc", ",") } else { ("", ",\n  ") };
         let line = |(topic, moves): (&&TopicState, &&[Move])| {
             let entry = |one: &Move| {
@@ -268,7 +271,8 @@ fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: P
     }
 }
 
-/// The copies in the file that declares the topics. Nothing for topics that exist, and that no file declares.
+/// Returns the instructions to set the replication factor in the file that declares the topics. Empty for existing
+/// topics that no file declares.
 fn declared_replication_factor(report: &Report, topics: &[&TopicState], copies: usize, exists: bool) -> Parts {
     let Some(pasted) = report.cluster.topics.get(&topics[0].name) else {
         let value = copies.to_string();

@@ -1,4 +1,4 @@
-//! What a person takes back to the real cluster: why, what to do, how to check it, and how to undo it.
+//! Instructions for changing the real cluster: why, what to do, how to check it, and how to undo it.
 
 mod commands;
 mod settings;
@@ -8,39 +8,39 @@ pub(crate) use commands::{SERVER, describe_topic, shell};
 
 use crate::cluster::CodeBlock;
 
-/// A change with its reason.
+/// Instructions for one change to a real cluster, with the reason, a check and a rollback.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Instructions {
     /// The change's heading.
     pub title: String,
-    /// The reason.
+    /// The reason for the change.
     pub why: String,
-    /// The link to the runs that show the reason. It has no `#`.
+    /// The link, without `#`, to the simulated runs that show why the change is needed.
     pub link: Option<String>,
-    /// What to do, in this order.
+    /// The steps that make the change, in order.
     pub change: Vec<Block>,
-    /// How to see that it has worked.
+    /// The steps that verify that the change has worked.
     pub check: Vec<Block>,
-    /// How to take it back, in this order.
+    /// The steps that roll the change back, in order.
     pub undo: Vec<Block>,
 }
 
 /// A paragraph of [`Instructions`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Block {
-    /// Sentences.
+    /// Prose.
     Text(String),
     /// Commands or settings to copy.
     Code(CodeBlock),
 }
 
 impl Instructions {
-    /// The three parts with their headings.
+    /// Returns the sections *Do*, *Check* and *Undo*, each with its heading.
     pub fn parts(&self) -> [(&'static str, &[Block]); 3] {
         [("Do", &self.change), ("Check", &self.check), ("Undo", &self.undo)]
     }
 
-    /// All of it as Markdown. `address` is that of the page, for the link.
+    /// Renders the instructions as Markdown. `address` is the URL of the page, which the link to the runs starts with.
     pub fn to_markdown(&self, address: &str) -> String {
         let link = self
             .link

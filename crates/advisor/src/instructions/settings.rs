@@ -17,24 +17,25 @@ use std::collections::BTreeSet;
 const MINIMUM: &str = Setting::MIN_INSYNC_REPLICAS.name;
 const OFFSETS_REPLICATION_FACTOR: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
 
-/// Kafka's name, and the new value.
+/// Kafka's name for a setting, and its new value.
 type NewValue<'v> = (&'v str, &'v str);
 
-/// Where a dynamic setting had its value from. That decides its undoing.
+/// The source of a dynamic setting's previous value, which decides how to undo the change.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Former<'v> {
     Own(&'v str),
     Inherited,
-    /// A describe also prints the values that a topic has from its brokers.
+    /// The source is unknown, because a describe also prints the values that a topic inherits from the brokers.
     NotKnown,
 }
 
 impl<'v> Former<'v> {
-    /// `earlier` are the steps that the cure of this topic has taken before.
+    /// Finds the source of the previous value of the setting `name`. `earlier` are the preceding steps of this topic's
+    /// remedy.
     pub(super) fn new(topic: &'v Topic, name: &str, earlier: &'v [Step]) -> Self {
         let before = new_values(earlier).into_iter().rfind(|(set, _)| *set == name);
         let notation = &topic.settings.notation;
-        // The file that owns a topic gets back only what it had itself.
+        // If a file manages the topic, the undo only restores a value that came from that file.
         let own = topic
             .settings
             .get(name)
@@ -48,7 +49,7 @@ impl<'v> Former<'v> {
     }
 }
 
-/// The parts of a step that changes a setting.
+/// Returns the instructions for a step that changes a setting.
 pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &SharedStep) -> Parts {
     if let Some(first) = shared
         .topics
@@ -63,7 +64,7 @@ pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &S
     }
     let (earlier, from_here) = shared.steps.split_at(shared.place);
     let (earlier, from_here) = (new_values(earlier), new_values(from_here));
-    // A process reads its settings together. With only some of them, a producer may refuse to start.
+    // The first step lists all settings together, because a producer may refuse to start with only some of them.
     if !earlier.is_empty() {
         return Parts::default();
     }
@@ -89,7 +90,7 @@ fn new_values(steps: &[Step]) -> Vec<NewValue<'_>> {
     values.collect()
 }
 
-/// Whether one minimum in the file of the brokers cures these topics, and harms no other.
+/// Whether setting `min.insync.replicas` once in the broker configuration fixes these topics and harms no other.
 fn fits_brokers(report: &Report, topics: &[&TopicState], (name, value): NewValue) -> bool {
     let Some(minimum) = value.parse::<usize>().ok().filter(|_| name == MINIMUM) else {
         return false;
@@ -117,7 +118,8 @@ fn offsets_replication_factor(report: &Report) -> usize {
     ) as usize
 }
 
-/// `first` is the first of the topics. The others are written in the same way.
+/// Returns the instructions to change a setting of the topics in `shared`. `first` is the first of them, and all use
+/// its notation.
 fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Parts {
     let (notation, topics) = (&first.settings.notation, &shared.topics);
     let former = Former::new(first, name, &shared.steps[..shared.place]);
@@ -146,9 +148,9 @@ fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Par
     parts
 }
 
-/// The brokers' defaults for topics can be dynamic, too, and such a value wins over each file (KIP-226). With eligible
-/// leader replicas, a cluster always has one for `min.insync.replicas`, which it first takes from the active
-/// controller.
+/// Returns the instructions to change broker settings. A broker default for topics can also be dynamic, and then
+/// overrides every file (KIP-226). With eligible leader replicas, a cluster always has a dynamic `min.insync.replicas`,
+/// which it first takes from the active controller.
 pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
     let settings = &report.cluster.brokers.settings;
     let mut parts = in_file(settings, "each broker and controller", new);
@@ -172,9 +174,10 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
     parts
 }
 
-/// A change with `kafka-configs`: of these topics, or else of the brokers' default.
+/// Returns the `kafka-configs` commands that change a setting of `topics`, or the brokers' default if `topics` is
+/// empty.
 fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) -> Parts {
-    // Each command gets the tool with its entity, and the file for the old value.
+    // `command` gets the `kafka-configs.sh` call for one entity, and the name of the file that saves the old value.
     let commands = |command: &dyn Fn(&str, &str) -> String| {
         let of = |entity: &str, label: &str| {
             command(
@@ -190,7 +193,7 @@ fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) ->
     let add = |tool: &str, value: &str| format!("{tool} --alter --add-config {name}={value}");
     let delete = |tool: &str| format!("{tool} --alter --delete-config {name}");
     let change = commands(&|tool, file| match former {
-        // Two warnings can have the same cure. The second must not overwrite what the first has saved.
+        // Two warnings can have the same remedy. The second must not overwrite the value that the first has saved.
         Former::NotKnown => format!("[ -s {file} ] || {tool} --describe > {file}\n{}", add(tool, value)),
         _ => add(tool, value),
     });
@@ -213,7 +216,8 @@ fn with_tool(topics: &[&TopicState], (name, value): NewValue, former: Former) ->
     }
 }
 
-/// Settings that a process reads when it starts. One that is not there goes into the file that has the others.
+/// Returns the instructions for settings that a process reads at startup. A setting that is not set yet goes into the
+/// file that has the others.
 fn in_file(settings: &Settings, whose: &str, new: &[NewValue]) -> Parts {
     let these = for_count(new.len(), "this", "all of these");
     let names = joined(new.iter().map(|(name, _)| *name), " and ");

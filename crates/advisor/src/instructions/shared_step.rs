@@ -1,4 +1,4 @@
-//! The steps of all cures of a risk. What several topics need is said once.
+//! Merges the steps of all remedies of a risk, so that a step that several topics need is listed once.
 
 use super::settings::Former;
 use crate::cluster::{CodeBlock, Syntax};
@@ -8,19 +8,19 @@ use crate::risk::Risk;
 use crate::state::TopicState;
 use tiny_sort::stable::sort_by_key;
 
-/// One step, with all topics that take it in the same way.
+/// One step of a remedy, with all topics for which its instructions are the same.
 pub(super) struct SharedStep<'r> {
-    /// The steps of the first cure that has it.
+    /// All steps of the first remedy that contains this step.
     pub(super) steps: &'r [Step],
-    /// The step's index among the shared steps.
+    /// The index of this step in `steps`.
     pub(super) place: usize,
-    /// Empty if the step is about no topic.
+    /// The topics that take this step. Empty if the step is not about a topic.
     pub(super) topics: Vec<&'r TopicState>,
-    /// The moves of each topic, if the step adds copies.
+    /// The partition moves of each topic, if the step adds replicas.
     pub(super) moves: Vec<&'r [Move]>,
 }
 
-/// All that the words for a step depend on, but for the names of its topics.
+/// Everything that the text of a step depends on, except the topic names. Steps with equal wording are merged.
 #[derive(PartialEq)]
 enum Wording<'r> {
     Repair,
@@ -39,7 +39,7 @@ enum Wording<'r> {
 }
 
 impl<'r> SharedStep<'r> {
-    /// The steps of each cure keep their order.
+    /// Merges the steps of all remedies of `risk`. The steps of each remedy keep their order.
     pub(super) fn all(risk: &'r Risk, report: &'r Report) -> Vec<Self> {
         let mut all: Vec<(Wording, Self)> = Vec::new();
         for steps in risk.cases.iter().map(|case| &case.cure.steps) {
@@ -56,6 +56,7 @@ impl<'r> SharedStep<'r> {
             }
         }
         let mut all: Vec<Self> = all.into_iter().map(|(_, step)| step).collect();
+        // The safe order: repair, add brokers, lower the minimum ISR, add replicas, and only then the other settings.
         sort_by_key(&mut all, |shared| match shared.step() {
             Step::Repair { .. } => 0,
             Step::AddBrokers(_) => 1,

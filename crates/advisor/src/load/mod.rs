@@ -1,4 +1,4 @@
-//! How a group keeps up with a topic: its lag, and after two readings its rates.
+//! How a consumer group keeps up with a topic: its lag and, given two snapshots of its offsets, its rates.
 
 mod rates;
 
@@ -9,52 +9,58 @@ use crate::words::{and_list, per_second};
 use partitura_format::grouped;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The seconds between two readings, unless a text or the person says otherwise. The offered commands wait this long.
+/// The default interval between two snapshots of a group's offsets, unless the pasted text or the user gives another.
+/// The suggested commands wait this long.
 pub const USUAL_SECONDS: u32 = 60;
 
-/// Commits come every few seconds, so readings that are closer together do not show a stuck partition.
+/// The shortest interval between two offset snapshots that can show a stuck partition. Commits only come every few
+/// seconds.
 const STUCK_SECONDS: u32 = 30;
-/// The markers of transactions leave a small lag that never ends.
+/// The smallest lag that means records are waiting. Transaction markers leave a small lag that never goes away.
 pub(crate) const STUCK_LAG: u64 = 10;
-/// Fewer records may all have come since the last commit.
+/// The smallest lag that marks a partition as stuck if only the second snapshot shows it. Fewer records may all have
+/// arrived since the last commit.
 const NEWLY_STUCK_LAG: u64 = 100;
 
-/// One group on one topic.
+/// The lag and the rates of one consumer group on one topic.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct GroupLoad {
     /// The name of the group. It is empty if the tool does not print it.
     pub group: String,
     /// The name of the topic. It is empty if no offsets of the group are known.
     pub topic: String,
-    /// The state of the group.
     pub state: GroupState,
-    /// The group's members, if that is known.
+    /// The number of members in the group, if known.
     pub members: Option<u32>,
     /// The number of members without a partition.
     pub idle_members: u32,
-    /// The group's last reading.
+    /// The latest snapshot of the group's offsets in this topic.
     pub offsets: OffsetTable,
-    /// Whether that shows that no member has a partition of the topic, outside a rebalance.
+    /// Whether the latest snapshot shows that no member owns a partition of the topic. Always false during a rebalance.
     pub has_no_owner: bool,
-    /// The seconds between two readings.
+    /// The seconds between the two offset snapshots.
     pub seconds: u32,
     /// The lag of each partition in which the group has committed.
     pub lags: BTreeMap<u32, u64>,
-    /// The partitions with records in which it has committed nothing at all.
+    /// The non-empty partitions in which the group has no committed offset.
     pub uncommitted: Vec<u32>,
-    /// Whether it has committed anything between two readings. A group without members can: its consumers assign their
-    /// partitions themselves.
+    /// Whether the group committed anything between the two offset snapshots. Even a group without members can, if its
+    /// consumers assign partitions manually.
     pub commits: bool,
-    /// The partitions in which a group that runs has committed nothing between two readings, although records waited.
+    /// The partitions in which an active group committed nothing between the two offset snapshots, although records
+    /// were waiting.
     pub stuck: Vec<u32>,
-    /// Whether one of two readings lacks partitions, so that they give no rates.
+    /// Whether one of the two offset snapshots lacks partitions, so that no rates can be computed.
     pub is_partial: bool,
-    /// The rates, after two readings between which records came or were committed.
+    /// The produce and commit rates. `None` without two offset snapshots, or if nothing was produced or committed
+    /// between them.
     pub rates: Option<Rates>,
 }
 
 impl GroupLoad {
-    /// All groups on all their topics. Those that run come before the empty ones, and then the largest lag first.
+    /// Returns an entry for each group and each of its topics: active groups before empty ones, then the largest lag
+    /// first. `seconds` is the interval between two offset snapshots.
     pub fn all(cluster: &Cluster, seconds: u32) -> Vec<Self> {
         let mut loads = Vec::new();
         for group in cluster.groups.values() {
@@ -83,8 +89,8 @@ impl GroupLoad {
         let uncommitted = lags
             .clone()
             .filter(|(_, offsets)| offsets.lag.is_none() && offsets.end > Some(0));
-        // Of each partition with a commit in both readings: its index, whether records have waited, and whether the
-        // commit has moved.
+        // For each partition that both snapshots list and that has a commit: its index, whether records were waiting,
+        // and whether the committed offset moved.
         let mut moves = Vec::new();
         if let [before, after] = readings {
             let both = after
@@ -149,7 +155,7 @@ impl GroupLoad {
         Some(signed(self.lag()?) - signed(ahead))
     }
 
-    /// The partition with the largest lag, and that lag. `None` without a lag.
+    /// The partition with the largest lag, and that lag. `None` if no partition lags.
     pub fn worst(&self) -> Option<(u32, u64)> {
         let lags = self.lags.iter().rev().map(|(index, lag)| (*index, *lag));
         lags.max_by_key(|(_, lag)| *lag).filter(|(_, lag)| *lag > 0)
@@ -168,7 +174,7 @@ impl GroupLoad {
         owners.len()
     }
 
-    /// Whether records are processed, as far as the readings show it.
+    /// Whether the group is processing records, as far as its offset snapshots show.
     pub fn reads(&self) -> bool {
         self.commits || (self.state != GroupState::Empty && self.stuck.is_empty())
     }
@@ -182,7 +188,7 @@ impl GroupLoad {
         }
     }
 
-    /// `stable`, `rebalancing` or `empty`
+    /// The group's state as text: `stable`, `rebalancing` or `empty`.
     pub fn state_word(&self) -> &'static str {
         match self.state {
             GroupState::Stable => "stable",
@@ -191,7 +197,7 @@ impl GroupLoad {
         }
     }
 
-    /// The cells of its row in a table, as [`GroupLoad::COLUMNS`] names them.
+    /// Returns the group's row in a table, with a cell for each of [`GroupLoad::COLUMNS`].
     pub fn cells(&self) -> [String; 6] {
         let members = match (self.members, self.idle_members) {
             (None, _) => "not known".to_owned(),
@@ -215,7 +221,7 @@ impl GroupLoad {
     /// The headings of a table of groups.
     pub const COLUMNS: [&str; 6] = ["Group", "Topic", "State", "Members", "Lag", "Worst partition"];
 
-    /// What its metrics mean, in sentences.
+    /// Returns sentences that explain the group's state, lag and rates to the user.
     pub fn sentences(&self) -> Vec<String> {
         let mut sentences = Vec::new();
         match self.state {

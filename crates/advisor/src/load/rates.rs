@@ -1,38 +1,38 @@
-//! What two readings of a group show: the rates of its partitions, and the pace of its members.
+//! The produce rate of each partition and the pace of each member, from two snapshots of a group's offsets.
 
 use crate::cluster::{OffsetTable, PartitionOffsets};
 use std::collections::BTreeMap;
 
-/// Automatic commits come every 5 s. So a lag can differ by the records of this many seconds, and mean nothing.
+/// The noise in a lag, in seconds of traffic. Auto-commit runs every 5 s, so a smaller change means nothing.
 const COMMIT_SECONDS: f64 = 6.0;
-/// A lag that holds the records of this many seconds is a backlog.
+/// A lag of this many seconds of traffic counts as a backlog.
 const BACKLOG_SECONDS: f64 = 60.0;
-/// Fewer records are no backlog.
+/// The minimum lag, in records, that counts as a backlog.
 const MIN_BACKLOG: f64 = 100.0;
-/// A lag that grows by fewer records does not count.
+/// The number of records by which a lag must grow between two snapshots to count as growing.
 const MIN_GROWTH: f64 = 10.0;
 
-/// Records per second, from two readings.
+/// The produce and commit rates of a group on a topic, in records per second, from two offset snapshots.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rates {
-    /// What comes to each partition.
+    /// The records per second produced to each partition.
     pub written: BTreeMap<u32, f64>,
-    /// The members that have committed between the readings. A partition without a known owner counts as a member.
+    /// The members that committed between the two snapshots. A partition without a known owner counts as a member.
     pub members: Vec<MemberRates>,
 }
 
-/// What one member gets and commits in one topic, without the partitions in which it is stuck.
+/// The produce and commit rates of one group member in one topic, leaving out its stuck partitions.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct MemberRates {
     /// The member's partitions.
     pub partitions: Vec<u32>,
-    /// The records per second that come to them.
+    /// The records per second produced to the member's partitions.
     pub written: f64,
-    /// The records per second that it commits.
+    /// The records per second that the member commits.
     pub committed: f64,
-    /// The lag of the member's partitions at the second reading.
+    /// The total lag of the member's partitions in the second snapshot, in records.
     pub lag: f64,
-    /// Whether it keeps up.
+    /// Whether the member keeps up, catches up or falls behind.
     pub pace: Pace,
 }
 
@@ -44,12 +44,13 @@ pub enum Pace {
     KeepsUp,
     /// The member's lag shrinks.
     CatchesUp,
-    /// The member's lag grows, or is large and stays.
+    /// The member's lag grows, or is large and does not shrink.
     FallsBehind,
 }
 
 impl Rates {
-    /// `None` if no record came and none was committed.
+    /// Computes the rates from two offset snapshots taken `seconds` apart. Returns `None` if nothing was produced or
+    /// committed.
     pub(super) fn new(before: &OffsetTable, after: &OffsetTable, stuck: &[u32], seconds: f64) -> Option<Self> {
         // An offset that went back was reset, and gives no rate.
         let rate = |index: &u32, offset: fn(&PartitionOffsets) -> Option<u64>| {
@@ -84,7 +85,7 @@ impl Rates {
         self.written.values().sum()
     }
 
-    /// The partition that gets the most records, and its rate.
+    /// The partition that gets the most records, and its rate in records per second.
     pub fn hottest(&self) -> (u32, f64) {
         let rates = self.written.iter().rev().map(|(index, rate)| (*index, *rate));
         rates
@@ -97,7 +98,8 @@ impl Rates {
         self.members.iter().filter(move |member| member.pace == pace)
     }
 
-    /// What one member can process. Only a member that falls behind shows that.
+    /// The capacity of one member, in records per second. `None` if no member falls behind, because only such a member
+    /// shows its limit.
     pub fn member_limit(&self) -> Option<f64> {
         let behind = self.members_at(Pace::FallsBehind);
         behind.map(|member| member.committed).reduce(f64::max)
@@ -105,7 +107,7 @@ impl Rates {
 }
 
 impl MemberRates {
-    /// The records per second by which its lag grows. It is below 0 if the lag shrinks.
+    /// The growth of the member's lag, in records per second. Negative if the lag shrinks.
     pub fn growth(&self) -> f64 {
         self.written - self.committed
     }

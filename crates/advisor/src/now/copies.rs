@@ -1,22 +1,22 @@
-//! The copies of each broker, by their state, for the picture of *Now*.
+//! Counts each broker's replicas by state, for the picture in the report section *Now*.
 
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, TopicOrigin};
 
-/// One broker with the numbers of its copies.
+/// One broker, with the number of its replicas in each state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BrokerReplicas {
     /// The broker's id.
     pub id: NodeNumber,
-    /// Whether it is known to be down.
+    /// Whether the broker is known to be down.
     pub is_down: bool,
-    /// Whether a controller runs in its process.
+    /// Whether the broker's process is also a controller (combined mode).
     pub is_controller: bool,
     copies: [usize; 5],
 }
 
 impl BrokerReplicas {
-    /// The states of a copy, the worst first.
+    /// The labels of the states that a replica can be in, the worst first.
     pub const KINDS: [&str; 5] = [
         "offline",
         "leading, refuses writes",
@@ -25,7 +25,7 @@ impl BrokerReplicas {
         "in sync",
     ];
 
-    /// All brokers. There are none if no text says which copies are in sync.
+    /// Returns the replica counts of every broker. Empty if no pasted text shows an ISR.
     pub fn all(state: &ClusterState) -> Vec<Self> {
         let brokers = &state.brokers;
         let broker = |&id: &NodeNumber| Self {
@@ -69,12 +69,12 @@ impl BrokerReplicas {
         }
     }
 
-    /// Each of [`BrokerReplicas::KINDS`] with its number.
+    /// Returns each state in [`BrokerReplicas::KINDS`] with the number of the broker's replicas in it.
     pub fn kinds(&self) -> [(&'static str, usize); 5] {
         std::array::from_fn(|kind| (Self::KINDS[kind], self.copies[kind]))
     }
 
-    /// The number of all its copies.
+    /// The total number of replicas on the broker.
     pub fn total(&self) -> usize {
         self.copies.iter().sum()
     }

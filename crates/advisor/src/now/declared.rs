@@ -1,4 +1,4 @@
-//! What is wrong with a cluster before it runs: topics that Kafka cannot create, or cannot write.
+//! Finds problems in a cluster's configuration before it runs: topics that Kafka cannot create or write to.
 
 use super::Health;
 use crate::client_check::number_or_default;
@@ -13,9 +13,9 @@ struct InternalTopic {
     name: &'static str,
     copies: &'static Setting,
     minimum: &'static Setting,
-    /// What needs it.
+    /// The feature that needs the topic, as a noun for a message.
     users: &'static str,
-    /// Whether each cluster needs it.
+    /// Whether every cluster needs the topic.
     is_essential: bool,
 }
 
@@ -38,7 +38,7 @@ const INTERNAL_TOPICS: [InternalTopic; 2] = [
 
 pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, String)> {
     let mut findings = Vec::new();
-    // A describe shows only the brokers that have copies, so there may be more.
+    // A describe shows only the brokers that have replicas, so there may be more.
     let (brokers, is_exact) = (state.brokers.count.map(u64::from), cluster.brokers.count.is_some());
     let there_are = |brokers: u64| match is_exact {
         true => format!(
@@ -123,7 +123,7 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
     findings
 }
 
-/// Where a topic differs from the file that declares it.
+/// Describes how a topic differs from the file that declares it. `None` if no file declares it, or nothing differs.
 fn difference(cluster: &Cluster, topic: &TopicState) -> Option<String> {
     let declared = cluster.topics.get(&topic.name)?.declared.as_ref()?;
     let number = |number: Option<u32>| number.map(|number| number.to_string());

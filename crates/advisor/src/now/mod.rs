@@ -1,4 +1,4 @@
-//! *Now*: what is broken at the moment of the paste.
+//! The report section *Now*: what was broken in the cluster when the pasted output was taken.
 
 mod copies;
 mod declared;
@@ -16,7 +16,7 @@ use crate::words::{self, count};
 use partitura_format::{capitalised, for_count};
 use tiny_sort::stable::sort_by_key;
 
-/// The present state of a cluster.
+/// The current health of a cluster: its unhealthy partitions, and all findings.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Now {
     /// The partitions without a leader.
@@ -28,20 +28,20 @@ pub struct Now {
     /// The partitions with fewer replicas than `min.insync.replicas`. The version of the brokers decides whether they
     /// take writes.
     pub below_minimum_replicas: PartitionList,
-    /// Why groups lag, and where the load is uneven. Each is among the findings, too.
+    /// The diagnoses of consumer lag and uneven load. Each is also in `findings`.
     pub diagnoses: Vec<Diagnosis>,
-    /// What there is to say, the worst first.
+    /// All findings, the most severe first.
     pub findings: Vec<Finding>,
 }
 
-/// One thing that is so now.
+/// One statement about the cluster's current health.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// Whether it is a fault.
+    /// The severity of the finding.
     pub health: Health,
     /// The finding, in one or two sentences.
     pub text: String,
-    /// The partitions that it is about.
+    /// The affected partitions.
     pub partitions: PartitionList,
 }
 
@@ -68,7 +68,7 @@ impl Now {
         }
         now.diagnoses = Diagnosis::all(state, groups, cluster.keys.is_some());
         for diagnosis in now.diagnoses.clone() {
-            // The doubt about any other stands with its cures.
+            // The caveat of a more severe diagnosis is shown with its remedies instead.
             let doubt = if diagnosis.health == Health::Note {
                 &diagnosis.doubt
             } else {
@@ -112,7 +112,7 @@ impl Now {
             if partition.is_moving {
                 moving.push(&topic.name, partition.index);
             }
-            // Most partitions are well, and need no closer look.
+            // Most partitions are healthy, and need no closer look.
             if topic.origin != TopicOrigin::Described || (partition.is_healthy() && partition.isr.len() >= needed) {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! Puts the readings of a question's two runs into sentences.
+//! Turns the results of a what-if question's two runs into sentences.
 
 use super::{Answer, Experiment, TopicRun, WhatIf};
 use crate::cluster::{KafkaVersion, NodeNumber, Role};
@@ -10,7 +10,7 @@ use partitura_engine::setup::Setting;
 use partitura_format::{for_count, seconds_down};
 use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, Writes};
 
-/// The ends of both runs.
+/// The final states of the baseline run (`before`) and of the changed run (`after`).
 struct Ends<'e> {
     run: &'e TopicRun<'e>,
     before: &'e Reading,
@@ -18,11 +18,11 @@ struct Ends<'e> {
 }
 
 impl Experiment<'_> {
-    /// The answer, from the outcomes of [`Experiment::trials`] in their order. Numbers of records are those of the real
-    /// rate.
+    /// Builds the answer from the outcomes of [`Experiment::trials`], given in the same order. Record counts are scaled
+    /// to the real rate.
     ///
     /// # Errors
-    /// A sentence if a run could not be played, or did not reach the state of the paste.
+    /// A message for the user if a run failed, or did not reach the state of the pasted cluster.
     pub fn answer(&self, outcomes: &[TrialOutcome]) -> Result<Answer, String> {
         let (run, question) = (&self.run, &self.question);
         let mut sentences = match (&question.what_if, &run.report.cluster.keys) {
@@ -91,12 +91,14 @@ impl Ends<'_> {
         }
     }
 
-    /// How many more real records a measure has counted in the changed run.
+    /// Returns how many more records `measure` counted in the changed run than in the baseline, scaled to the real
+    /// rate.
     fn more(&self, measure: &Measure) -> f64 {
         self.after.metric(measure).saturating_sub(self.before.metric(measure)) as f64 * self.run.traffic.factor
     }
 
-    /// `Partition 3`, or `Partitions 1 and 3`, of those whose two ends are as `is_meant` says. `None` if there is none.
+    /// Names the partitions whose final states in the two runs satisfy `is_meant`, as `Partition 3` or
+    /// `Partitions 1 and 3`, and returns their count. `None` if there are none.
     fn partitions(&self, is_meant: impl Fn(&PartitionReading, &PartitionReading) -> bool) -> Option<(String, usize)> {
         let ends = self
             .before
@@ -157,7 +159,7 @@ impl Ends<'_> {
         sentences
     }
 
-    /// The longest stop among the partitions that take writes at the end.
+    /// Describes the longest write outage among the partitions that accept writes at the end of both runs.
     fn about_pause(&self, are_others_stuck: bool) -> Option<String> {
         let ends = self.before.partitions.iter().zip(&self.after.partitions);
         let working = ends.filter(|(before, after)| [before.writes, after.writes] == [Writes::Accepted; 2]);
@@ -256,7 +258,7 @@ impl Ends<'_> {
 }
 
 impl TopicRun<'_> {
-    /// Where the runs differ from the cluster.
+    /// Returns sentences on how the simulation differs from the real cluster.
     fn limits(&self) -> Vec<String> {
         let mut limits = Vec::new();
         if self.is_cut() {

@@ -1,4 +1,4 @@
-//! What more partitions do for a person's keys. It is counted with the Java client's hash.
+//! Calculates how more partitions would spread the user's keys, with the Java client's hash.
 
 use crate::cluster::KeySummary;
 use crate::load::Rates;
@@ -6,7 +6,8 @@ use crate::words::count;
 use partitura_format::{grouped, percent_exact};
 
 impl KeySummary {
-    /// Whether `to` partitions are better than `from`. No key is named, because a key can be a secret.
+    /// Returns sentences on whether `to` partitions spread the keys better than `from`. They name no key, because a key
+    /// can be a secret.
     pub(super) fn about_more_partitions(&self, from: usize, to: usize, rates: Option<&Rates>) -> Vec<String> {
         let largest = |shares: &[f64]| shares.iter().copied().fold(0.0, f64::max);
         let now = self.shares(from);
@@ -48,7 +49,7 @@ impl KeySummary {
     }
 }
 
-/// Rounded down, as in the view *Keys*.
+/// Formats a share from 0 to 1 as a percentage, rounded down as in the view *Keys*.
 fn percent(share: f64) -> String {
     percent_exact((1_000.0 * share + 1e-6) as u64)
 }

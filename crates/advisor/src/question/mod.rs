@@ -1,4 +1,5 @@
-//! *What if*: the usual questions about one topic. Each is two runs, as it is and with one change.
+//! The report section *What if*: common questions about one topic. Each is answered by two simulated runs, a baseline
+//! and one with a single change.
 
 mod answers;
 mod keys;
@@ -17,9 +18,9 @@ use partitura_run::link::Task;
 use partitura_run::trial::{Script, Trial};
 use std::cmp::Reverse;
 
-/// The change comes at this millisecond.
+/// The time in the run at which the change is made.
 const CHANGE_MS: u64 = READY_MS + 1_000;
-/// The settings of the brokers that a failure depends on.
+/// The broker settings that affect how a failure plays out.
 const OF_FAILURES: [&str; 4] = [
     Setting::BROKER_HEARTBEAT_INTERVAL_MS.name,
     Setting::BROKER_SESSION_TIMEOUT_MS.name,
@@ -27,50 +28,50 @@ const OF_FAILURES: [&str; 4] = [
     Setting::REPLICA_LAG_TIME_MAX_MS.name,
 ];
 
-/// A question about a topic.
+/// A what-if question about a topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Question {
-    /// The words on its button.
+    /// The label of the question's button.
     pub label: String,
-    /// The name of the topic.
     pub topic: String,
-    /// What is different.
+    /// The change that the question asks about.
     pub what_if: WhatIf,
 }
 
-/// What a question changes.
+/// The change that a what-if question simulates.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum WhatIf {
     /// These brokers are killed together.
     Failure(Vec<NodeNumber>),
     /// All brokers restart, one after the other.
     Restart,
-    /// The topic has this many partitions.
+    /// The topic is expanded to this many partitions.
     Partitions(usize),
-    /// Each record takes 50 ms.
+    /// The consumers take 50 ms to process each record.
     SlowDatabase,
 }
 
-/// A question with its runs, before they are played.
+/// A what-if question with the runs that will answer it, prepared but not yet simulated.
 pub struct Experiment<'r> {
     question: Question,
     run: TopicRun<'r>,
-    /// The run as it is, and the changed one. There are none if the answer is counted.
+    /// The baseline run and the changed run. Empty if the answer is calculated without a simulation.
     pub trials: Vec<Trial>,
 }
 
 /// The answer to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
-    /// One fact in each.
+    /// The text of the answer, with one statement in each entry.
     pub sentences: Vec<String>,
-    /// The link to both runs. It has no `#`.
+    /// The link to both runs, without `#`. `None` if the answer needed no runs.
     pub link: Option<String>,
-    /// How to make the change, if a person can make it.
+    /// Instructions for making the change on the real cluster, if it is one that a user can make.
     pub instructions: Option<Instructions>,
 }
 
-/// A topic with its clients and its load.
+/// The inputs for simulating one pasted topic: its partitions, its clients and its load.
 struct TopicRun<'r> {
     report: &'r Report,
     topic: &'r TopicState,
@@ -80,7 +81,7 @@ struct TopicRun<'r> {
 }
 
 impl Question {
-    /// The questions that the texts allow for a topic.
+    /// Returns the what-if questions about `topic` that the pasted texts have enough data for.
     pub fn all(report: &Report, topic: &TopicState) -> Vec<Self> {
         let load = report.group_of(&topic.name);
         let rates = load.and_then(|load| load.rates.as_ref());
@@ -111,7 +112,8 @@ impl Question {
         changes.into_iter().flatten().map(question).collect()
     }
 
-    /// The question of a row of the table, for the topic that is hit hardest. `None` if no partition notices it.
+    /// Returns the question for a row of the failure table, about the topic that is hit hardest. `None` if the failure
+    /// affects no partition.
     pub fn from_row(row: &crate::failure::FailureRow) -> Option<Self> {
         Some(Self {
             label: format!("{} fails", row.label),
@@ -122,10 +124,10 @@ impl Question {
 }
 
 impl<'r> Experiment<'r> {
-    /// Prepares the runs.
+    /// Prepares the runs that answer `question`.
     ///
     /// # Errors
-    /// A sentence if the topic does not fit into a run.
+    /// A message for the user if the topic is unknown or cannot be simulated.
     pub fn new(report: &'r Report, question: &Question) -> Result<Self, String> {
         let failed = match &question.what_if {
             WhatIf::Failure(brokers) => brokers.as_slice(),
@@ -155,16 +157,16 @@ impl<'r> Experiment<'r> {
         })
     }
 
-    /// The indexes of the partitions that the runs have, in the order of their readings.
+    /// The real indexes of the simulated partitions, in the order in which a run's results list them.
     pub fn partitions(&self) -> impl Iterator<Item = u32> {
         self.run.stage.partitions.iter().map(|partition| partition.index)
     }
 }
 
-/// The link to a topic as it is. It has no `#`.
+/// Returns the link, without `#`, to a simulation of the topic in its current state.
 ///
 /// # Errors
-/// A sentence if the topic does not fit into a run.
+/// A message for the user if the topic is unknown or cannot be simulated.
 pub fn topic_link(report: &Report, topic: &str) -> Result<String, String> {
     let run = TopicRun::new(report, topic, &[])?;
     let task = run.task(
@@ -175,7 +177,8 @@ pub fn topic_link(report: &Report, topic: &str) -> Result<String, String> {
 }
 
 impl<'r> TopicRun<'r> {
-    /// Of a large topic it takes the partitions that the failure hits, those with few copies in sync, or a large lag.
+    /// Prepares the simulation of `topic`. If the topic is too large, prefers the partitions that the failure hits,
+    /// then those with a small ISR, then those with a large lag.
     fn new(report: &'r Report, topic: &str, failed: &[NodeNumber]) -> Result<Self, String> {
         let state = &report.state;
         let topic = state.topic(topic).ok_or("The topic is not known.")?;
@@ -218,7 +221,8 @@ impl<'r> TopicRun<'r> {
         self.stage.partitions.len() < self.topic.partitions.len()
     }
 
-    /// The run as it is. With `shares`, it has one key for each of that many future partitions.
+    /// Builds the script of the baseline run. With `shares`, the workload has one key for each future partition,
+    /// weighted by its share.
     fn script(&self, shares: Option<&[f64]>) -> Script {
         let mut script = self.stage.script.clone();
         set_all(&mut script, &self.report.cluster.brokers.settings, |name| {
@@ -229,7 +233,7 @@ impl<'r> TopicRun<'r> {
         }
         if let Some(consumer) = self.report.client(Role::Consumer) {
             set_all(&mut script, &consumer.settings, |_| true);
-            // The bounds of a session are settings of the brokers, and the real ones allow this consumer.
+            // The brokers limit the session timeout, and the real ones accept this consumer's value.
             script.set(Setting::GROUP_MIN_SESSION_TIMEOUT_MS, 1);
             script.set(Setting::GROUP_MAX_SESSION_TIMEOUT_MS, 3_600_000);
             if consumer.commits_each_record {

@@ -1,4 +1,4 @@
-//! The commands that a refusal offers. Their output is read.
+//! The commands that are suggested when a pasted text is rejected. The advisor can read their output.
 
 pub(super) const TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --describe";
 pub(super) const GROUPS: &str = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --all-groups";

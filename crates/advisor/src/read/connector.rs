@@ -1,10 +1,11 @@
-//! The settings of a connector of Kafka Connect. They are not read, but one of them drops records, and gets a warning.
+//! Recognises the settings of a Kafka Connect connector. They are not parsed, but a configuration that drops records
+//! gets a warning.
 
 use super::{Paste, Refusal};
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
-/// Finds a setting in properties, YAML or JSON, unless its line is a comment.
+/// Builds a regex that matches a setting in properties, YAML or JSON, unless its line is a comment.
 fn setting(name: &str, value: &str) -> Regex {
     let pattern = format!(r#"(?m)^[^#\n]*\b{name}["']?[ \t]*[=:][ \t]*["']?{value}"#);
     Regex::new(&pattern).expect("the patterns are constants")
@@ -18,7 +19,8 @@ const DROPS_RECORDS: &str = "With errors.tolerance=all and no errors.deadletterq
                              record that it cannot convert or transform. Give a sink connector a DLQ, or set \
                              errors.tolerance=none.";
 
-/// Adds the warning to what was read of a text. If nothing was read, the refusal names Kafka Connect.
+/// Adds a warning to `read` if `text` configures a connector that drops records. If a connector's text was rejected,
+/// the rejection names Kafka Connect.
 pub(super) fn amend(read: Result<Paste, Refusal>, text: &str) -> Result<Paste, Refusal> {
     let drops_records = text.contains("errors.tolerance") && TOLERATES_ALL.is_match(text) && !DLQ.is_match(text);
     let warning = drops_records.then_some(DROPS_RECORDS);

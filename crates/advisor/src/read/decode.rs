@@ -3,11 +3,11 @@
 use partitura_keys::Charset;
 use std::borrow::Cow;
 
-/// The number of characters that show whether a file is text.
+/// The number of leading characters that are checked to tell text from binary data.
 const SAMPLE: usize = 4096;
 const ESCAPE: char = '\u{1b}';
 
-/// The text with `\n` for each line break, plain spaces, and no colours. `None` for a binary file.
+/// Decodes `bytes` into text with `\n` line breaks, plain spaces and no colour codes. Returns `None` for a binary file.
 pub(super) fn text(bytes: &[u8]) -> Option<Cow<'_, str>> {
     let text = match Charset::from_start(bytes) {
         // Windows PowerShell writes the output of a command as UTF-16.
@@ -47,7 +47,7 @@ fn plain(text: &str) -> String {
         let char = chars.next();
         rest = chars.as_str();
         match char {
-            // `docker exec -t` adds a second return.
+            // `docker exec -t` adds a second carriage return.
             Some('\r') => {
                 rest = rest.trim_start_matches('\r');
                 rest = rest.strip_prefix('\n').unwrap_or(rest);
@@ -61,7 +61,7 @@ fn plain(text: &str) -> String {
     plain + rest
 }
 
-/// Skips the rest of a colour or of a move of the cursor, such as `[1;32m` (ECMA-48).
+/// Skips the rest of an escape sequence for a colour or a cursor move, such as `[1;32m` (ECMA-48).
 fn after_escape_sequence(text: &str) -> &str {
     let Some(sequence) = text.strip_prefix('[') else {
         return text;

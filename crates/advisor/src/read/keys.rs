@@ -1,7 +1,8 @@
-//! Files of keys. The crate `keys` finds a layout in any text, so this module asks for evidence that it has keys.
+//! Reads files of record keys. The crate `keys` finds a layout in any text, so this module requires evidence that the
+//! text really has keys.
 //!
-//! **Invariant:** no remark has a key, a name of a column, or another piece of the text. `Doubt::assumed` can
-//! have them.
+//! **Invariant:** no remark contains a key, a column name, or any other piece of the text. `Doubt::assumed` can contain
+//! them.
 
 use super::{Paste, Refusal, commands};
 use crate::cluster::{Cluster, KeySummary};
@@ -11,17 +12,18 @@ use partitura_keys::{
     detect_with_header, placed,
 };
 
-/// The bytes from which the layout is guessed.
+/// The number of leading bytes from which the layout is guessed.
 const START_BYTES: usize = 64 << 10;
-/// The lines that are searched for evidence.
+/// The number of leading lines that are searched for evidence of record keys.
 const START_LINES: usize = 500;
-/// Fewer words, one in each line, can be any list.
+/// The minimum number of lines for a plain list of words to count as record keys. A shorter one could be any list.
 const MIN_WORDS: usize = 20;
-/// Fewer lines of a word and a JSON value can be any text.
+/// The minimum number of lines, each with a word and a JSON value, to count as records. Fewer could be any text.
 const MIN_RECORDS: usize = 5;
 const LOG_LEVELS: [&str; 6] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "ERROR"];
 
-/// Reads a list whose first line is `key`. With that line a person says that the text has keys.
+/// Reads a list whose first line is `key`, which is how the user marks a text as record keys. Returns `None` without
+/// that line.
 pub(super) fn read_with_title(bytes: &[u8], text: &str) -> Option<Result<Paste, Refusal>> {
     let title = text.trim_start().lines().next()?.trim();
     if !title.eq_ignore_ascii_case("key") {
@@ -31,7 +33,7 @@ pub(super) fn read_with_title(bytes: &[u8], text: &str) -> Option<Result<Paste, 
     Some(summary(&guess, &import(bytes, &guess)))
 }
 
-/// Reads keys. `None` if too little shows that the text has keys.
+/// Reads a text of record keys. Returns `None` if there is too little evidence that it contains keys.
 pub(super) fn read(bytes: &[u8], text: &str) -> Option<Result<Paste, Refusal>> {
     let guess = detect(start(bytes));
     let import = import(bytes, &guess);
@@ -60,7 +62,7 @@ fn has_evidence(guess: &Guess, import: &Import, lines: &[&str]) -> bool {
     let is_named = |word: &str| name.rsplit(['_', '-', ' ', '.']).next() == Some(word);
     let keys = || import.keys.ids().map(|key| import.keys.key(key));
     let rows_with_key = import.good_rows().saturating_sub(import.without_key.rows);
-    // Names of topics, of groups and of files come once each.
+    // Record keys repeat, while names of topics, groups and files appear once each.
     let repeats = keys().count() as u64 * 10 <= rows_with_key * 9;
     let are_words = is_mostly(keys().take(START_LINES), is_word);
     let are_records = are_words

@@ -13,7 +13,7 @@ mod paste;
 
 pub use paste::{Paste, Refusal};
 
-/// The largest text, in bytes.
+/// The maximum size of a pasted text, in bytes.
 pub const MAX_BYTES: usize = 8_000_000;
 
 /// Reads a paste, or the bytes of a file with this name.
@@ -32,8 +32,8 @@ pub fn read(bytes: &[u8], file_name: Option<&str>) -> Result<Paste, Refusal> {
         let reason = "This text is empty. A tool with a filter prints nothing if no partition fits.";
         return Err(Refusal::with_command(reason, commands::TOPICS));
     }
-    // Other tools print settings, too. They come before the files, or a topic's value would count for the brokers.
-    // Keys come last, because almost any text could be a list of keys.
+    // Other tools print settings too, so they are checked before the file formats. Otherwise a topic's value would be
+    // read as a broker setting. Keys come last, because almost any text could be a list of keys.
     let read = output::read(&text)
         .or_else(|| keys::read_with_title(bytes, &text))
         .or_else(|| other_formats::other_tool(&text).map(Err))

@@ -2,27 +2,28 @@
 
 use crate::cluster::Cluster;
 
-/// A text that was read.
+/// The parsed result of one text that the user pasted or uploaded.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Paste {
-    /// The name of its format, as it follows *Read as*: `the output of kafka-topics`, `a compose file`.
+    /// The name of the text's format, as shown after *Read as*: `the output of kafka-topics`, `a compose file`.
     pub format: String,
-    /// What it says. The report lists its topics, groups and settings, so no remark has to.
+    /// The facts that the text gives about the cluster. The report lists these topics, groups and settings, so
+    /// `remarks` need not.
     pub cluster: Cluster,
     /// Sentences about what was assumed or left out.
     pub remarks: Vec<String>,
-    /// Sentences about what is wrong in it, such as a key that Spring ignores, or a value that could not be read.
+    /// Warnings about problems in the text, such as a key that Spring ignores, or a value that could not be read.
     pub cautions: Vec<String>,
     /// The numbers of the lines that could not be read, from 1.
     pub unread_lines: Vec<usize>,
 }
 
-/// A text of which nothing was taken.
+/// The error for a pasted text from which nothing could be used.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
-    /// Sentences that name its format, if that is known, and say why it is not read.
+    /// A message that names the text's format, if known, and says why the text is not read.
     pub reason: String,
-    /// A command whose output would do.
+    /// A command whose output the user can paste instead.
     pub command: Option<String>,
 }
 
@@ -35,7 +36,7 @@ impl Refusal {
         }
     }
 
-    /// A refusal with the command whose output would do.
+    /// A refusal that suggests a command whose output the user can paste instead.
     pub fn with_command(reason: impl Into<String>, command: &str) -> Self {
         Self {
             reason: reason.into(),

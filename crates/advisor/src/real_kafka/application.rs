@@ -1,16 +1,17 @@
-//! What the application of a group must do itself, because Kafka has no setting for it.
+//! Describes what the application code of a consumer group must do itself, because Kafka has no setting for it.
 
 use super::values::Values;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
 use partitura_format::joined;
 
-/// An application with results commits by itself, because they must be stored before its offsets.
+/// Whether the exported consumer config enables auto-commit. An application with an output commits manually, because
+/// its results must be stored before its offsets.
 pub(super) fn commits_automatically(group: &GroupSetup) -> bool {
     group.consumer.auto_commit && !group.application.has_output()
 }
 
-/// One or two sentences for each duty.
+/// Lists what the application of `group` must implement itself, in one or two sentences for each item.
 pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
     let own = &setup.groups[group];
     let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";

@@ -9,7 +9,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_format::joined;
 
-/// The ports in the containers: for other containers, and for the quorum.
+/// The port of the listener for other containers. The controller quorum uses `CONTROLLER_PORT`.
 const INTERNAL_PORT: u16 = 19092;
 const CONTROLLER_PORT: u16 = 19093;
 
@@ -59,8 +59,9 @@ const OF_SERVERS: &[&Setting] = &[
     Setting::TRANSACTION_STATE_LOG_NUM_PARTITIONS,
 ];
 
-/// Times that a broker accepts only between two others, with the defaults of these (`GroupCoordinatorConfig`,
-/// `ShareGroupConfig`). Their names have `min` or `max` after the second word.
+/// Timeouts and intervals that a broker accepts only within a range, each with its default minimum and maximum in
+/// milliseconds (`GroupCoordinatorConfig`, `ShareGroupConfig`). The configs for these bounds have `min` or `max` after
+/// the second word of the name.
 const BOUNDED: [(&Setting, [u64; 2]); 3] = [
     (Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS, [45_000, 60_000]),
     (Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS, [5_000, 15_000]),
@@ -69,7 +70,7 @@ const BOUNDED: [(&Setting, [u64; 2]); 3] = [
 
 type Settings = Vec<(String, String)>;
 
-/// A container of Kafka.
+/// A Kafka container in the compose file: a broker, a controller, or both.
 struct Node {
     id: u32,
     broker: Option<BrokerId>,
@@ -120,7 +121,7 @@ pub(super) fn file(setup: &Setup) -> DesignFile {
     lines.into_file("compose.yaml".to_owned())
 }
 
-/// The brokers, and then the controllers with a process of their own. These get ids that no broker has.
+/// Returns the brokers, followed by the dedicated controllers, which get ids that no broker has.
 fn nodes(setup: &Setup) -> Vec<Node> {
     let combined = if setup.combined {
         setup.controllers.min(setup.brokers)
@@ -155,7 +156,7 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
         ),
         ("inter.broker.listener.name", "INTERNAL".to_owned()),
     ];
-    // Kafka cannot create its own topics with more copies than brokers.
+    // Kafka cannot create its internal topics with more replicas than brokers.
     let number = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
     let log_copies = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
     let internal = [
@@ -252,7 +253,8 @@ fn service(lines: &mut Lines, setup: &Setup, node: &Node) {
     lines.line("");
 }
 
-/// The service waits for all brokers, because a new topic gets only those that are there.
+/// Writes the compose service that creates the topics. The service waits for all brokers, because replicas are assigned
+/// only to brokers that are up.
 fn topics_service(lines: &mut Lines, nodes: &[Node]) {
     let script = topics::NAME;
     lines.line(format_args!(

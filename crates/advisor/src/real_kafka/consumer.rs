@@ -1,4 +1,4 @@
-//! The settings of a Java consumer, of a Kafka Streams application, and of a share consumer.
+//! Generates the config files for a Java consumer, a Kafka Streams application and a share consumer.
 
 use super::lines::Lines;
 use super::producer::{self, OF_ALL_CLIENTS, OF_SENDING};
@@ -28,8 +28,8 @@ const OF_STREAMS: &[&Setting] = &[
 ];
 const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 
-/// The file of the group's consumers, and that of their producer if they have one. None for the group that a run
-/// gives to a topic without readers.
+/// Generates the config file of a group's consumers, and that of their producer if they have one. Returns no files for
+/// the placeholder group of a topic that nobody reads.
 pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
     let (own, values) = (&setup.groups[group], Values::of_group(setup, group));
     let (name, application) = (own.name(), &own.application);
@@ -102,7 +102,7 @@ fn deserializers(lines: &mut Lines) {
     }
 }
 
-/// The changed settings among these that the group's protocol allows.
+/// Returns the name and value of each of `settings` that differs from its default and is allowed with `protocol`.
 fn allowed(values: &Values, settings: &[&'static Setting], protocol: Protocol) -> Vec<(&'static str, String)> {
     let mut changed = values.all_changed(settings);
     changed.retain(|(name, _)| {
@@ -198,7 +198,7 @@ fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
     }
 }
 
-/// The settings that say who a consumer is, and where. `prefix` is in front of those of the consumer itself.
+/// Writes `client.id`, `group.instance.id` and `client.rack`, if they are set. `prefix` goes before the last two.
 fn identity(lines: &mut Lines, setup: &Setup, prefix: &str, values: &Values) {
     if let Some(id) = values.changed(Setting::GROUP_CLIENT_ID) {
         lines.set(Setting::CLIENT_ID, id);
@@ -230,7 +230,7 @@ pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile>
         deserializers(&mut lines);
         let mut changed = Values::of_topic(setup, topic)
             .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
-        // Its members run the application of the topic's first group.
+        // The members of a share group run the application of the topic's first consumer group.
         let first = setup.groups_of(topic).next();
         changed.extend(
             first

@@ -13,7 +13,7 @@ pub(super) struct Lines {
 }
 
 impl Lines {
-    /// A file that begins with the sentence on what it is for. `first` comes before that.
+    /// Starts a file with `first`, such as a shebang line, followed by `about` as a comment on the file's purpose.
     pub(super) fn new(first: &str, about: String) -> Self {
         let mut lines = Self {
             about: String::new(),
@@ -28,12 +28,12 @@ impl Lines {
         let _ = writeln!(self.text, "{line}");
     }
 
-    /// A line of a `.properties` file.
+    /// Writes a `name=value` line of a `.properties` file.
     pub(super) fn set(&mut self, name: impl Display, value: impl Display) {
         self.line(format_args!("{name}={value}"));
     }
 
-    /// No line break in the text can end the comment.
+    /// Writes `text` as a wrapped comment. Line breaks in `text` become spaces, so they cannot end the comment.
     pub(super) fn comment(&mut self, text: &str) {
         let mut line = "#".to_owned();
         for word in text.split_whitespace() {
@@ -45,7 +45,7 @@ impl Lines {
         self.line(line);
     }
 
-    /// A comment after an empty line.
+    /// Writes an empty line, and then `text` as a comment.
     pub(super) fn paragraph(&mut self, text: &str) {
         self.line("");
         self.comment(text);

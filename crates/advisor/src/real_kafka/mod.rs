@@ -1,7 +1,7 @@
-//! A design as files for a real Kafka: scripts for its topics and its permissions, the settings of its clients, and a
-//! compose file with its cluster. `tests/measured/real-kafka.sh` lets Kafka's own classes check them.
+//! Exports a design as files for a real Kafka: scripts for its topics and ACLs, client configs, and a Docker Compose
+//! file with its cluster. `tests/measured/real-kafka.sh` checks them with Kafka's own classes.
 //!
-//! **Invariant:** outside of comments, the files have only names that Kafka knows.
+//! **Invariant:** outside of comments, the files use only setting names that Kafka knows.
 
 mod application;
 mod compose;
@@ -17,26 +17,28 @@ pub(crate) use producer::has_producers;
 use partitura_engine::setup::Setup;
 use partitura_format::joined;
 
-/// The port on the host of the first broker. The others have the next ones.
+/// The host port of the first broker. The other brokers use the following ports.
 const FIRST_PORT: u16 = 9092;
-/// With its ending, a name stays below the 255 bytes of common file systems.
+/// The maximum length of a file name without its extension, so that the whole name stays below the 255 bytes of common
+/// file systems.
 const LONGEST_STEM: usize = 200;
 
-/// One text file.
+/// A generated file for running a design on a real Kafka: a script, a client config or the compose file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DesignFile {
-    /// The file's name, without a folder: `compose.yaml`. No two files have the same, in any case of their letters.
+    /// The file name without a folder, such as `compose.yaml`. Names are unique, even ignoring case.
     pub name: String,
-    /// One sentence on what it is for.
+    /// One sentence on the purpose of the file.
     pub about: String,
     /// The file's lines, each with a line break.
     pub text: String,
 }
 
-/// All files of a design: `create-topics.sh`, `compose.yaml`, `grant-rights.sh`, and then those of the producers and
-/// the groups.
+/// Generates all files of a design: `create-topics.sh`, `compose.yaml`, `grant-rights.sh`, and then the configs of the
+/// producers and groups.
 ///
-/// The setup's script is left out. [`Run::design`](partitura_run::Run::design) gives the setup of a later moment.
+/// The scripted actions of `setup` are ignored. [`Run::design`](partitura_run::Run::design) gives the setup at a later
+/// moment of a run.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
     let mut files = vec![topics::script(setup), compose::file(setup), permissions::script(setup)];
     let written = (0..setup.topics.len()).filter(|topic| has_producers(setup, *topic));
@@ -49,7 +51,8 @@ pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
     files
 }
 
-/// The name of a `.properties` file. Some file systems take `Orders` and `orders` for the same.
+/// Returns a safe `.properties` file name that is not yet in `files`. Case is ignored, because some file systems treat
+/// `Orders` and `orders` as the same.
 fn free_name(stem: &str, files: &[DesignFile]) -> String {
     let safe = |letter: char| {
         if letter.is_ascii_alphanumeric() || "._-".contains(letter) {
@@ -67,7 +70,7 @@ fn free_name(stem: &str, files: &[DesignFile]) -> String {
     name
 }
 
-/// The brokers of the compose file, as the host reaches them.
+/// Returns the `bootstrap.servers` with which a client on the host reaches the brokers of the compose file.
 fn bootstrap_servers(setup: &Setup) -> String {
     let ports = (FIRST_PORT..).take(usize::from(setup.brokers).min(3));
     joined(ports.map(|port| format!("localhost:{port}")), ",")

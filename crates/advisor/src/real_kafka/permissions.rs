@@ -33,7 +33,8 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     lines.into_file("grant-rights.sh".to_owned())
 }
 
-/// The permissions for changelogs and repartition topics (the recording `streams-internal-topics`).
+/// Writes the ACLs that a Kafka Streams application needs for its changelog and repartition topics (see the recording
+/// `streams-internal-topics`).
 fn of_kafka_streams(lines: &mut Lines, setup: &Setup, group: usize) {
     let (own, user) = (&setup.groups[group], setup.user_of_group(group));
     let stream = &own.application.stream;

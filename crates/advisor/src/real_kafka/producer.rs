@@ -1,4 +1,4 @@
-//! The settings of a Java producer.
+//! Generates the config file for a Java producer.
 
 use super::lines::Lines;
 use super::values::Values;
@@ -7,7 +7,8 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::{Setting, Setup};
 
-/// The settings that producers and consumers share (`CommonClientConfigs`). A group has those of its first topic.
+/// The settings that producers and consumers share (`CommonClientConfigs`). A consumer group takes their values from
+/// its first topic.
 pub(super) const OF_ALL_CLIENTS: &[&Setting] = &[
     Setting::REQUEST_TIMEOUT_MS,
     Setting::RETRY_BACKOFF_MS,
@@ -16,7 +17,7 @@ pub(super) const OF_ALL_CLIENTS: &[&Setting] = &[
     Setting::RECONNECT_BACKOFF_MAX_MS,
     Setting::METADATA_MAX_AGE_MS,
 ];
-/// The settings of how a producer sends. The simulator has Kafka's default for each.
+/// The producer settings for batching, compression and buffering. The simulator has Kafka's default for each.
 pub(super) const OF_SENDING: &[&Setting] = &[
     Setting::BATCH_SIZE,
     Setting::COMPRESSION_TYPE,
@@ -31,7 +32,7 @@ const OF_RETRIES_AND_PARTITIONS: &[&Setting] = &[
     Setting::PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE,
     Setting::PARTITIONER_AVAILABILITY_TIMEOUT_MS,
 ];
-/// `create-topics.sh` and the files of the share groups have these.
+/// The topic settings that go into `create-topics.sh` or the share group files, not into the producer's file.
 const OF_OTHER_FILES: &[&Setting] = &[
     Setting::PARTITIONS,
     Setting::REPLICATION_FACTOR,
@@ -41,7 +42,8 @@ const OF_OTHER_FILES: &[&Setting] = &[
     Setting::SHARE_ACQUIRE_MODE,
 ];
 
-/// Whether producers of its own write the topic. Those of a topic that an application writes count only if they send.
+/// Whether `topic` has standalone producers. If a group's application writes to the topic, they count only if they send
+/// records.
 pub(crate) fn has_producers(setup: &Setup, topic: usize) -> bool {
     let own = &setup.topics[topic];
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
@@ -80,8 +82,8 @@ pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
     lines.into_file(format!("producer-{}", own.name))
 }
 
-/// The producer in the consumers of a group. It is like that of the group's first topic, but has `acks=all`.
-/// `is_transactional` puts its records and the group's offsets into one transaction.
+/// Generates the config of the producer that each consumer of `group` uses, based on the producer of the group's first
+/// topic, with `acks=all`. With `is_transactional`, its records and the group's offsets share one transaction.
 pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> DesignFile {
     let (own, topic) = (&setup.groups[group], setup.topics_of(group)[0]);
     let mut alone = Setup::new(0, "topic");
@@ -89,7 +91,7 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
     alone.topics[0].producer.client_id = own.consumer.client_id.clone();
     let mut changes = vec![(Setting::ACKS, "all")];
     if !own.application.has_output() {
-        // The application calls flush() after each copy.
+        // The application calls `flush()` after each retry record or dead letter.
         changes.push((Setting::LINGER_MS, "0"));
         let overrides = own.application.copies.producer.0.iter();
         changes.extend(overrides.filter_map(|(name, value)| Some((Setting::find(name)?, value.as_str()))));
@@ -178,7 +180,7 @@ fn transactions(lines: &mut Lines, id: &str, values: &Values) {
     changed.iter().for_each(|(name, value)| lines.set(name, value));
 }
 
-/// The end of a sentence that begins with *The application must*.
+/// Describes how to choose record keys, as the end of a sentence that begins with *The application must*.
 fn key_rule(rule: &KeyRule) -> String {
     match rule {
         KeyRule::None => "send its records without a key.".to_owned(),

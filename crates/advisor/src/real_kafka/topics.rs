@@ -12,7 +12,8 @@ use shell_words::quote;
 
 pub(super) const NAME: &str = "create-topics.sh";
 
-/// The configs of a log. The simulator has Kafka's default for each.
+/// The topic configs for the log, such as retention, segments and compaction. The simulator has Kafka's default for
+/// each.
 pub(super) const OF_LOG: &[&Setting] = &[
     Setting::CLEANUP_POLICY,
     Setting::RETENTION_MS,
@@ -36,7 +37,7 @@ pub(super) const OF_LOG: &[&Setting] = &[
     Setting::MESSAGE_TIMESTAMP_BEFORE_MAX_MS,
     Setting::MESSAGE_TIMESTAMP_AFTER_MAX_MS,
 ];
-/// The configs of a topic for which the cluster has a default of its own.
+/// The topic configs for replication, which also have a cluster-wide default.
 pub(super) const OF_REPLICATION: &[&Setting] = &[Setting::MIN_INSYNC_REPLICAS, Setting::UNCLEAN_LEADER_ELECTION_ENABLE];
 /// The configs of a share group.
 pub(super) const OF_SHARE_GROUPS: &[&Setting] = &[
@@ -94,8 +95,8 @@ fn size(setup: &Setup, topic: usize) -> String {
     )
 }
 
-/// The replication configs of a topic that differ from Kafka's default, or from that of the compose file. So the script
-/// fits both clusters.
+/// Returns the replication configs of a topic that differ from Kafka's default or from the compose file's, so that the
+/// script works with either.
 fn replication(setup: &Setup, topic: usize) -> Configs {
     let (own, cluster) = (Values::of_topic(setup, topic), Values::of_cluster(setup));
     let needed = OF_REPLICATION
@@ -104,7 +105,8 @@ fn replication(setup: &Setup, topic: usize) -> Configs {
     needed.map(|setting| (setting.name, own.get(setting))).collect()
 }
 
-/// The retry topics and the dead-letter topic of a group. They are like its first topic, but keep each record.
+/// Writes the commands that create a group's retry topics and dead-letter topic. They are modelled on its first topic,
+/// but without its retention or compaction settings.
 fn side_topics(lines: &mut Lines, setup: &Setup, group: usize) {
     let (own, like) = (&setup.groups[group], setup.topics_of(group)[0]);
     if !own.side_roles().is_empty() {
@@ -139,7 +141,7 @@ fn share_groups(lines: &mut Lines, setup: &Setup) {
 
 fn create(lines: &mut Lines, name: &str, size: &str, configs: &[(&str, String)]) {
     let option = |(name, value): &(&str, String)| {
-        // The simulator's name tells it from that of the producer.
+        // The simulator adds `log.` to distinguish this config from the producer's config of the same name.
         let name = name.strip_prefix("log.").unwrap_or(name);
         format!(" \\\n  --config {name}={}", quote(value))
     };

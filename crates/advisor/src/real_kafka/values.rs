@@ -1,10 +1,11 @@
-//! The values of one topic, one group or the cluster, as Kafka writes them.
+//! Reads the setting values of one topic, one group or the cluster, in Kafka's format.
 
 use super::lines::Lines;
 use partitura_engine::setup::{Scope, Setting, SettingKind, Setup};
 use std::cell::RefCell;
 
-/// The settings of one scope. It remembers which were read, so that the others can be listed.
+/// The setting values of one topic, one group or the cluster. Tracks which settings were read, so that the others can
+/// be listed.
 pub(super) struct Values<'a> {
     setup: &'a Setup,
     scope: Scope,
@@ -50,7 +51,7 @@ impl<'a> Values<'a> {
         Some(self.get(setting)).filter(|value| *value != setting.default())
     }
 
-    /// The names and values of those whose values are not the default.
+    /// Returns the name and value of each of `settings` that differs from its default.
     pub(super) fn all_changed(&self, settings: &[&'static Setting]) -> Vec<(&'static str, String)> {
         settings
             .iter()
@@ -58,12 +59,12 @@ impl<'a> Values<'a> {
             .collect()
     }
 
-    /// Leaves these out of [`Self::list_the_rest`], because another file has them.
+    /// Excludes `settings` from [`Self::list_the_rest`], because they are covered elsewhere.
     pub(super) fn skip(&self, settings: &[&'static Setting]) {
         self.read.borrow_mut().extend(settings);
     }
 
-    /// Adds a comment with the changed settings that were not read, so that no setting is dropped without a word.
+    /// Adds a comment that lists the changed settings that were not read, so that none is dropped silently.
     pub(super) fn list_the_rest(&self, lines: &mut Lines) {
         let is_left = |setting: &&Setting| {
             let is_a_list = setting.is_name() || setting.name.starts_with("own.") || setting.name.starts_with("more.");

@@ -1,4 +1,4 @@
-//! What a person can try against a lag, with the numbers that fit the paste.
+//! The remedies for a consumer group that lags, with values that fit the pasted output.
 
 use super::Remedy;
 use super::group_run::GroupRun;
@@ -9,11 +9,12 @@ use partitura_engine::setup::Setting;
 use partitura_run::remedy::{self, RemedyKind, SettingChange};
 use partitura_run::symptom::Heat;
 
-/// The records in one call, with batch processing.
+/// The number of records per call in the batch processing remedy.
 const BATCH_SIZE: u32 = 100;
 
 impl GroupRun<'_> {
-    /// Also those that people try in vain: the runs say so.
+    /// Returns the remedies to simulate for the diagnosis. They include those that people try in vain, so that the runs
+    /// can show that.
     pub(super) fn cures(&self) -> Vec<Remedy> {
         match self.diagnosis.cause {
             Cause::HotPartition | Cause::TooSlow | Cause::UnevenMembers | Cause::UnexplainedLag => vec![
@@ -27,7 +28,7 @@ impl GroupRun<'_> {
             ],
             Cause::SlowMember => vec![sound_member(), self.more_consumers()],
             Cause::StuckPartition => vec![dead_letter(), self.more_consumers()],
-            // A group whose members own the partitions gains nothing from further ones.
+            // If members already own the partitions, starting more consumers does not help.
             Cause::NotReading if self.load.has_no_owner => vec![self.running_consumers()],
             Cause::NotReading
             | Cause::RetryDelay
@@ -38,7 +39,7 @@ impl GroupRun<'_> {
         }
     }
 
-    /// By how much the busiest consumer must get faster. It is at least 2.
+    /// Returns the factor by which the busiest consumer must get faster, at least 2.
     fn speed_up(&self) -> usize {
         self.needs(self.busiest_consumer()).max(2)
     }
@@ -100,7 +101,8 @@ impl GroupRun<'_> {
         self.other_key("a salt", remedy::salt(), RemedyKind::Salt)
     }
 
-    /// A new key only spreads the records. If the consumers were still hot then, it comes with more of them.
+    /// Builds a remedy that changes the key rule. A new key only spreads the records, so it also adds consumers if they
+    /// would still be overloaded.
     fn other_key(&self, name: &str, rule: SettingChange, kind: RemedyKind) -> Remedy {
         let mut remedy = Remedy {
             label: name.to_owned(),

@@ -1,4 +1,5 @@
-//! A group and its topic as a run. The brokers are made up and sound, so that no other fault hides the lag.
+//! Simulates a pasted consumer group on its topic. The brokers are synthetic and healthy, so that no other fault hides
+//! the lag.
 
 use super::{Effect, Ends, Gauge, Remedies};
 use crate::cluster::KeySummary;
@@ -15,33 +16,35 @@ use partitura_run::symptom::capacity_factor;
 use partitura_run::trial::Script;
 use std::cmp::Reverse;
 
-/// The partitions of a run, unless one member has more. A cure needs room for more.
+/// The maximum number of simulated partitions, unless a single member owns more. This leaves capacity for remedies that
+/// add partitions.
 const USUAL_PARTITIONS: usize = 32;
-/// The most keys of a run, before a cure multiplies them.
+/// The maximum number of keys in a run, before a remedy multiplies them.
 const MAX_KEYS: usize = 2_048;
-/// A quiet topic is played with this many records per second, so that chance does not decide.
+/// The minimum simulated rate in records per second, so that random noise does not decide the result for a quiet topic.
 const MIN_RATE: u32 = 50;
-/// If the speed of a consumer is not known, it processes this share of what the busiest one gets.
+/// The assumed throughput of a consumer if it is unknown, as a fraction of the busiest consumer's incoming rate.
 const ASSUMED_SPEED: f64 = 0.75;
-/// A run is long enough for its lag to grow by about this many records, and takes one to five minutes.
+/// The lag growth in records that a run should show. It sets the length of the run, between one and five minutes.
 const WANTED_GROWTH: f64 = 400.0;
-/// A lag that grows by fewer records in a run has only changed by chance.
+/// The lag growth in records, over a whole run, that still counts as random noise.
 const CHANCE: f64 = 25.0;
 
-/// All rates are real records per second.
+/// Builds the simulations of one diagnosed consumer group on its topic. All rates are in records per second of the real
+/// cluster.
 pub(super) struct GroupRun<'r> {
     pub(super) diagnosis: &'r Diagnosis,
     pub(super) load: &'r GroupLoad,
     keys: Option<&'r KeySummary>,
     /// The number of real partitions.
     pub(super) partitions: usize,
-    /// The number of real consumers that have some of them.
+    /// The number of real consumers that read the topic.
     pub(super) consumers: usize,
     /// The real index of each partition of the run.
     indexes: Vec<u32>,
-    /// What each of them gets.
+    /// The write rate of each simulated partition, in real records per second.
     pub(super) rates: Vec<f64>,
-    /// What a consumer can process. `None` if speed is not the problem.
+    /// The throughput of one consumer, in real records per second. `None` if speed is not the problem.
     pub(super) limit: Option<f64>,
     traffic: Traffic,
     notes: Vec<String>,
@@ -157,17 +160,17 @@ impl<'r> GroupRun<'r> {
         });
     }
 
-    /// The places in the run of the partitions that the diagnosis is about.
+    /// Returns the simulated partition numbers of the partitions that the diagnosis is about.
     fn places(&self) -> impl Iterator<Item = usize> {
         (0..self.indexes.len()).filter(|place| self.diagnosis.partitions.contains(&self.indexes[*place]))
     }
 
-    /// A real number of partitions or consumers, for the part of the topic that is played.
+    /// Scales a real number of partitions or consumers down to the part of the topic that is simulated.
     pub(super) fn in_run(&self, real: usize) -> usize {
         ((real * self.indexes.len() + self.partitions / 2) / self.partitions).max(real.min(1))
     }
 
-    /// What the busiest consumer gets in the run, whose group has the range assignor.
+    /// Returns the incoming records per second of the busiest simulated consumer, under the range assignor.
     pub(super) fn busiest_consumer(&self) -> f64 {
         let (consumers, mut rates) = (self.in_run(self.consumers), self.rates.iter());
         let owned = |consumer| self.rates.len() / consumers + usize::from(consumer < self.rates.len() % consumers);
@@ -175,13 +178,13 @@ impl<'r> GroupRun<'r> {
         loads.fold(0.0, f64::max)
     }
 
-    /// How many consumers this rate needs, with a reserve. It is a power of two.
+    /// Returns the number of consumers needed for `rate` records per second, with headroom, as a power of two.
     pub(super) fn needs(&self, rate: f64) -> usize {
         let permille = self.limit.map_or(0.0, |limit| 1_000.0 * rate / limit);
         capacity_factor(permille.min(1e9) as u64) as usize
     }
 
-    /// How many real records one of a run stands for.
+    /// Returns how many real records one simulated record represents.
     pub(super) fn factor(&self) -> f64 {
         self.traffic.total / f64::from(self.traffic.rate.max(MIN_RATE))
     }
@@ -215,7 +218,8 @@ impl<'r> GroupRun<'r> {
         }
     }
 
-    /// The explanations that the paste allows, each with the share that one key has of a hot partition.
+    /// Returns the explanations that the paste allows, each as a label and the fraction of a hot partition's records
+    /// that have one key.
     fn cases(&mut self) -> Vec<(&'static str, f64)> {
         if self.diagnosis.cause != Cause::HotPartition {
             let note = match self.diagnosis.cause {
@@ -257,7 +261,8 @@ impl<'r> GroupRun<'r> {
         ]
     }
 
-    /// The run as it is, and the weights of its keys. The first key of each hot partition has `hot_key` of its records.
+    /// Returns the baseline script and the weights of its keys. The first key of each hot partition gets the fraction
+    /// `hot_key` of its records.
     fn script(&self, traffic: &Traffic, hot_key: f64) -> (Script, Vec<u64>) {
         let (mut script, partitions) = (Script::default(), self.rates.len());
         (script.seed, script.view_id) = (1, Some(ViewId::Flow));
@@ -267,7 +272,7 @@ impl<'r> GroupRun<'r> {
         traffic.set(&mut script);
         script.set(Setting::CONSUMERS, self.in_run(self.consumers));
 
-        // Enough keys for all workers, and for all partitions that a cure adds.
+        // Enough keys for all workers, and for all partitions that a remedy adds.
         let keys_of_each = (8 * self.needs(self.busiest_consumer())).clamp(16, 64);
         let keys_of_each = keys_of_each.min(1 << (MAX_KEYS / partitions).ilog2());
         let (total, places): (f64, Vec<usize>) = (self.rates.iter().sum(), self.places().collect());
@@ -313,7 +318,8 @@ pub(super) fn keeps_up(run: Ends) -> bool {
     growth(run) <= CHANCE
 }
 
-/// The effect of a cure, and its metrics in words. `scale` turns the growth of a run into real records per second.
+/// Compares lag growth with and without a remedy. Returns the effect, and a clause with the numbers. `scale` converts
+/// the growth over a run into real records per second.
 pub(super) fn judge(as_it_is: Ends, cured: Ends, scale: f64) -> (Effect, String) {
     let (before, after) = (growth(as_it_is), growth(cured));
     let (was, is) = (per_second(before * scale), per_second(after * scale));

@@ -1,4 +1,4 @@
-//! The cures for leaders on one broker: a preferred election, if need be after a new order of the replicas.
+//! The remedies for uneven leadership: a preferred leader election, if necessary after reordering the replicas.
 
 use super::{Effect, Ends, Gauge, Remedies, Remedy};
 use crate::cluster::NodeNumber;
@@ -12,7 +12,7 @@ use partitura_run::remedy::RemedyKind;
 use partitura_run::trial::Reading;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Each needs up to three actions, and a run has room for 500.
+/// The maximum number of simulated partitions. Each needs up to three actions, and a run allows 500.
 const MAX_PARTITIONS: usize = 100;
 const ELECT: &str = "elect:preferred";
 
@@ -27,7 +27,7 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
             .map(|partition| (topic.name.as_str(), partition))
     });
     let all: Vec<(&str, &PartitionNow)> = all.collect();
-    // A run has one topic. It gets the partitions of all, numbered by their place among them.
+    // A run has one topic, which gets the partitions of all topics, numbered consecutively.
     let numbered = |(index, (_, partition)): (u32, &(_, &PartitionNow))| PartitionNow {
         index,
         ..(*partition).clone()
@@ -44,7 +44,7 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
         quorum: None,
     };
     let stage = Stage::new(&report.state, topic, &cast)?;
-    // A stage has each leader in front. A new order of the same replicas moves no leader.
+    // A `Stage` lists each leader as the first replica. Restoring the real order of the replicas moves no leader.
     let mut present = stage.script.clone();
     for (number, partition) in stage.partitions.iter().enumerate() {
         if partition.leader.is_some() && partition.leader != partition.replicas.first().copied() {
@@ -90,7 +90,8 @@ fn reassign(number: usize, replicas: &[NodeNumber]) -> String {
     format!("reassign:{number}:{}", joined(replicas, ","))
 }
 
-/// The replicas of each partition, with the broker in front that is in sync and has led the fewest so far.
+/// Returns a replica order for each partition that balances the preferred leaders. The in-sync replica that has been
+/// first least often goes first.
 fn even_orders(all: &[(&str, &PartitionNow)]) -> Vec<Vec<NodeNumber>> {
     let mut led: BTreeMap<NodeNumber, usize> = BTreeMap::new();
     let order = |(_, partition): &(&str, &PartitionNow)| {
@@ -121,7 +122,8 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
     )
 }
 
-/// The effect of a cure, and its metrics in words.
+/// Compares the busiest broker's leader count with and without a remedy. Returns the effect, and a clause with the
+/// numbers.
 pub(super) fn judge([_, as_it_is]: Ends, [_, cured]: Ends) -> (Effect, String) {
     let most = |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, most)| most);
     let (before, after, all) = (most(as_it_is), most(cured), cured.partitions.len());

@@ -1,4 +1,5 @@
-//! The cures of a [`Diagnosis`]. Its state is played as it is, and once with each cure. The runs say which one helps.
+//! Tests the remedies for a [`Diagnosis`]. The pasted state is simulated once unchanged and once with each remedy, to
+//! see which ones help.
 
 mod group_cures;
 mod group_run;
@@ -13,19 +14,20 @@ use partitura_run::remedy::{RemedyKind, SettingChange};
 use partitura_run::trial::{Reading, Script, Trial, TrialOutcome};
 use serde::Serialize;
 
-/// The cures of this many diagnoses are played. A cluster can have hundreds.
+/// The number of worst diagnoses whose remedies are always simulated. A cluster can have hundreds.
 const MAX_PLAYED: usize = 4;
-/// The time between two actions of a cure.
+/// The time between two actions of a remedy.
 const TURN_MS: u64 = 50;
 
-/// The runs of a diagnosis, before they are played.
+/// The prepared simulations for a diagnosis: a baseline run, and a run for each candidate remedy.
 pub struct Remedies {
     diagnosis: Diagnosis,
-    /// What the runs rest on, in sentences.
+    /// The assumptions of the runs, as sentences for the user.
     notes: Vec<String>,
-    /// The state of the paste, with its lag.
+    /// The script that recreates the pasted state, including its lag.
     present: Script,
-    /// The runs as it is. There are two if the paste allows two explanations, each with its words: `If it is one key`.
+    /// The baseline scripts, without a remedy. There are two if the paste allows two explanations, each with a label
+    /// such as `If it is one key`.
     cases: Vec<(&'static str, Script)>,
     remedies: Vec<Remedy>,
     /// The length of each run after [`READY_MS`].
@@ -33,83 +35,84 @@ pub struct Remedies {
     gauge: Gauge,
 }
 
-/// One thing that a person can try.
+/// A change that the user can try against a diagnosed problem.
 struct Remedy {
     label: String,
     kind: RemedyKind,
     command: Option<String>,
     settings: Vec<SettingChange>,
-    /// The actions come one after the other, after the first reading.
+    /// The actions of the remedy, which run one after the other once the first measurement is taken.
     actions: Vec<String>,
 }
 
-/// What tells a cured run from the other.
+/// The metric by which a run with a remedy is compared with the baseline.
 enum Gauge {
-    /// The growth of the lag. One record of a run stands for `factor` real ones.
+    /// The growth of the lag. One simulated record represents `factor` real ones.
     Lag { factor: f64 },
-    /// The partitions of the busiest broker.
+    /// The number of partitions that the busiest broker leads.
     Leaders,
 }
 
-/// What the runs of a diagnosis have shown.
+/// The result of simulating the remedies for a diagnosis.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Advice {
-    /// The diagnosis whose cures were played.
+    /// The diagnosis whose remedies were simulated.
     #[serde(skip)]
     pub diagnosis: Diagnosis,
-    /// Which cures help, in sentences. It is empty if the diagnosis has none to play.
+    /// Sentences that say which remedies help. Empty if the diagnosis has no remedies to simulate.
     pub summary: String,
-    /// What the runs rest on, in sentences.
+    /// The assumptions of the runs, as sentences for the user.
     pub notes: Vec<String>,
-    /// The link to the state of the paste. It has no `#`.
+    /// The link to a run that recreates the pasted state, without the leading `#`. `None` if the simulation failed.
     pub link: Option<String>,
-    /// Each cure. Those that help come first.
+    /// The simulated remedies, the most effective first.
     pub cures: Vec<PlayedCure>,
 }
 
-/// A cure after its runs.
+/// A remedy with the results of its simulations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlayedCure {
-    /// The cure's name: `4 workers in each consumer`.
+    /// The name of the remedy, such as `4 workers in each consumer`.
     pub label: String,
-    /// What it costs, in sentences.
+    /// The costs and trade-offs of the remedy, in sentences.
     pub price: &'static str,
-    /// The lines for a shell, if Kafka's tools do it.
+    /// The shell commands that apply the remedy, if Kafka's tools can do it.
     pub command: Option<String>,
-    /// One for each explanation that the paste allows.
+    /// The results, one for each explanation that the paste allows.
     pub runs: Vec<CureRun>,
 }
 
-/// One run with a cure, beside the run without it.
+/// The result of one run with a remedy, compared with the baseline run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CureRun {
-    /// What the cure has done.
+    /// How much the remedy helped.
     pub effect: Effect,
-    /// The effect of the cure as a sentence, with its numbers.
+    /// The effect of the remedy as a sentence, with its numbers.
     pub text: String,
-    /// The link to both runs. It has no `#`.
+    /// The link that opens both runs side by side, without the leading `#`.
     pub link: String,
 }
 
-/// What a cure has done.
+/// How much a remedy helped in the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
-    /// The lag grows no more, or the leaders are even.
+    /// The lag stops growing, or the leaders are balanced.
     Helps,
-    /// The result is better, but not well.
+    /// The result is better, but the problem remains.
     NotEnough,
     /// The result is about as bad as before, or worse.
     DoesNotHelp,
 }
 
 impl Report {
-    /// The diagnoses that need a cure, the worst first.
+    /// Returns the diagnoses that need a remedy, the worst first.
     pub fn ailments(&self) -> impl Iterator<Item = &Diagnosis> + Clone {
         self.now.diagnoses.iter().filter(|one| one.health != Health::Note)
     }
 
-    /// The diagnoses whose cures are played: all of the chosen group, the first about leaders, and a few of the worst.
+    /// Returns the diagnoses whose remedies are simulated: the worst few, all for the chosen group, and the first about
+    /// uneven leaders.
     pub fn played_ailments(&self) -> Vec<&Diagnosis> {
         let leaders = self.ailments().position(|one| one.cause == Cause::UnevenLeaders);
         let is_chosen = |one: &Diagnosis| one.group.is_some() && one.group == self.choices.group;
@@ -118,7 +121,8 @@ impl Report {
         played.map(|(_, one)| one).collect()
     }
 
-    /// Plays the cures of a diagnosis with `play`, which returns the outcomes of the trials in their order.
+    /// Simulates the remedies for `diagnosis` and judges them. `play` runs the trials and returns their outcomes in the
+    /// same order.
     pub fn advise(&self, diagnosis: &Diagnosis, play: impl FnOnce(Vec<Trial>) -> Vec<TrialOutcome>) -> Advice {
         let advice = Remedies::new(self, diagnosis).and_then(|remedies| remedies.advice(&play(remedies.trials())));
         advice.unwrap_or_else(|reason| Advice::not_played(diagnosis, &reason))
@@ -126,10 +130,10 @@ impl Report {
 }
 
 impl Remedies {
-    /// Prepares the runs.
+    /// Prepares the runs for the remedies of `diagnosis`.
     ///
     /// # Errors
-    /// A sentence if the state does not fit into a run.
+    /// A message for the user if the pasted state cannot be simulated.
     pub fn new(report: &Report, diagnosis: &Diagnosis) -> Result<Self, String> {
         let mut new = match diagnosis.cause {
             Cause::UnevenLeaders => leaders::remedies(report, diagnosis)?,
@@ -146,7 +150,8 @@ impl Remedies {
         Ok(new)
     }
 
-    /// All runs: of each case the one as it is, and then one for each cure. Without a cure there is none.
+    /// Returns the runs to simulate: for each explanation the baseline, and then one for each remedy. Empty if there
+    /// are no remedies.
     pub fn trials(&self) -> Vec<Trial> {
         let cases = self.cases.iter().filter(|_| !self.remedies.is_empty());
         let scripts = cases.flat_map(|(_, script)| {
@@ -231,7 +236,7 @@ impl Remedies {
     }
 }
 
-/// The first reading of a run, and its last.
+/// The measurements at the start and at the end of a run.
 type Ends<'r> = &'r [Reading; 2];
 
 fn ends(outcome: Option<&TrialOutcome>) -> Result<Ends<'_>, String> {
@@ -264,7 +269,7 @@ impl Remedy {
 }
 
 impl Advice {
-    /// The words for its link.
+    /// Returns the text to show for `link`.
     pub fn link_title(&self) -> &'static str {
         match self.diagnosis.cause {
             Cause::UnevenLeaders => "Open it in Brokers",
@@ -272,7 +277,7 @@ impl Advice {
         }
     }
 
-    /// The advice on a diagnosis that could not be played, with the reason.
+    /// Creates an `Advice` that only says why the remedies for `diagnosis` could not be simulated.
     pub fn not_played(diagnosis: &Diagnosis, reason: &str) -> Self {
         Self {
             diagnosis: diagnosis.clone(),
@@ -285,13 +290,13 @@ impl Advice {
 }
 
 impl PlayedCure {
-    /// What it does in the case in which it does most.
+    /// Returns the best effect that the remedy had in any of its runs.
     pub fn best_effect(&self) -> Effect {
         let effects = self.runs.iter().map(|run| run.effect);
         effects.min().unwrap_or(Effect::DoesNotHelp)
     }
 
-    /// The best effect of the cure in a few words: `it helps`, `it may help`.
+    /// Returns the best effect of the remedy in a few words, such as `it helps` or `it may help`.
     pub fn in_short(&self) -> &'static str {
         match self.best_effect() {
             Effect::Helps if self.runs.iter().any(|run| run.effect != Effect::Helps) => "it may help",
@@ -299,7 +304,7 @@ impl PlayedCure {
         }
     }
 
-    /// The name, with a capital.
+    /// Returns the remedy's label with a capital first letter.
     pub fn title(&self) -> String {
         partitura_format::capitalised(&self.label)
     }

@@ -1,35 +1,35 @@
-//! What a report has beside the cluster: the choices of the person, and a receipt for each text.
+//! The parts of a report besides the cluster: the user's choices, and the parse result of each pasted text.
 
 use crate::read::Refusal;
 
-/// What no text says.
+/// The user's choices for the advisor, which add to the pasted texts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Choices {
-    /// The topic that the questions are about. Without one it is that of the group, or the first.
+    /// The topic to analyse. Defaults to the group's topic, or else the first.
     pub topic: Option<String>,
-    /// The group whose load the runs have. Without one it is the group that runs and has the largest lag.
+    /// The group whose load is simulated. Defaults to the running group with the largest lag.
     pub group: Option<String>,
-    /// The seconds between the two readings of a group.
+    /// The seconds between two pasted readings of a group's offsets. Overrides a `sleep` in the paste.
     pub seconds: Option<u32>,
-    /// Whether both Java and librdkafka write one topic.
+    /// Whether both Java and librdkafka producers write to one topic, and so hash keys differently.
     pub has_two_hashes: bool,
 }
 
-/// What became of one text. It quotes nothing of it.
+/// The result of parsing one pasted text, for the user. It quotes nothing from the text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Receipt {
-    /// The name of its file, if it had one.
+    /// The file name, if the text came from a file.
     pub file: Option<String>,
-    /// What was read, and then what was assumed or left out.
+    /// Sentences on what was read, and then on what was assumed or left out.
     pub sentences: Vec<String>,
-    /// What is wrong in it.
+    /// Warnings about errors in the text.
     pub cautions: Vec<String>,
-    /// Why nothing of it was read.
+    /// The reason if the whole text was rejected.
     pub refusal: Option<Refusal>,
 }
 
 impl Receipt {
-    /// Whether the text was read without a caution.
+    /// Whether the text was accepted without warnings.
     pub fn is_clean(&self) -> bool {
         self.refusal.is_none() && self.cautions.is_empty()
     }

@@ -1,4 +1,4 @@
-//! *What was read*: the brokers, the topics and the settings, with names and values.
+//! The report section *What was read*: the brokers, topics and settings that were found in the pasted texts.
 
 use super::Report;
 use crate::cluster::{ClientLibrary, Settings, ValueOrigin};
@@ -9,25 +9,26 @@ use partitura_format::{capitalised, joined};
 /// The settings of the brokers, or of one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingList {
-    /// Whose they are: `The brokers`, `The producer payments`.
+    /// The owner of the settings, as a heading: `The brokers`, `The producer payments`.
     pub owner: String,
     /// The settings, by name.
     pub settings: Vec<KnownSetting>,
 }
 
-/// One setting that was kept.
+/// A setting that was read from the pasted texts, for display.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct KnownSetting {
-    /// Kafka's name.
+    /// The name of the setting in Kafka.
     pub name: &'static str,
-    /// The setting's value.
     pub value: String,
-    /// Where it comes from, if that is not a line with the same name.
+    /// The origin of the value, such as a framework's key or a default. `None` if it comes from a line with the same
+    /// name.
     pub source: Option<String>,
 }
 
 impl Report {
-    /// The brokers and the controllers, in sentences.
+    /// Describes the brokers and the controllers, in sentences for the user.
     pub fn about_brokers(&self) -> Vec<String> {
         let (brokers, mut sentences) = (&self.state.brokers, Vec::new());
         match brokers.count {
@@ -70,7 +71,8 @@ impl Report {
         self.state.topics.iter().map(about_topic)
     }
 
-    /// Says that the placement is made up, if it is for any topic of the table.
+    /// Returns a notice that names the topics whose replica assignment was generated, not pasted. `None` if there are
+    /// none.
     pub fn about_placement(&self) -> Option<String> {
         let made_up = self
             .state
@@ -148,7 +150,8 @@ fn list(owner: String, settings: &Settings) -> SettingList {
     }
 }
 
-/// `orders: 4 partitions, replication factor 3, min.insync.replicas=2. Partition 2 has 1 copy.`
+/// Describes a topic, such as `orders: 4 partitions, replication factor 3, min.insync.replicas=2.`, and names the
+/// partitions with a different number of replicas.
 pub(super) fn about_topic(topic: &TopicState) -> String {
     let partitions = match (topic.partition_count, topic.origin) {
         (Some(all), _) if !topic.is_whole() => Some(format!(

@@ -1,4 +1,4 @@
-//! All answers that need no run. The page and the command line both show this.
+//! The advisor's findings that need no simulation. The web page and the command line both show them.
 
 mod inputs;
 mod known;
@@ -18,23 +18,23 @@ use crate::words::{self, count, rounded};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-/// The answers for a [`Session`](crate::Session).
+/// The findings about the pasted texts of a [`Session`](crate::Session) that need no simulation.
 pub struct Report {
-    /// What the texts say.
+    /// The cluster as the pasted texts describe it.
     pub cluster: Arc<Cluster>,
-    /// What the person has chosen.
+    /// The user's choices, such as the topic and group to analyse.
     pub choices: Choices,
-    /// What became of each text.
+    /// The parse result of each pasted text.
     pub receipts: Vec<Receipt>,
-    /// The cluster as the answers take it.
+    /// The state of brokers and partitions on which the analysis is based, derived from `cluster`.
     pub state: ClusterState,
-    /// What is broken now.
+    /// The problems that the cluster has right now.
     pub now: Now,
-    /// Each group on each of its topics.
+    /// The load of each consumer group on each of its topics.
     pub groups: Vec<GroupLoad>,
-    /// What stops with each broker and zone.
+    /// The impact of losing each broker or zone.
     pub table: FailureTable,
-    /// What the rules suspect.
+    /// The risks that the advisor's rules have found.
     pub risks: Vec<Risk>,
 }
 
@@ -54,17 +54,19 @@ impl Report {
         }
     }
 
-    /// Whether a text was read.
+    /// Whether at least one pasted text was accepted.
     pub fn has_answers(&self) -> bool {
         self.receipts.iter().any(|receipt| receipt.refusal.is_none())
     }
 
-    /// The seconds between the two readings of a group.
+    /// The seconds between two pasted readings of a group's offsets: as chosen by the user, else from the paste, else
+    /// `USUAL_SECONDS`.
     pub fn seconds(&self) -> u32 {
         seconds(&self.cluster, &self.choices)
     }
 
-    /// What the metrics of each of [`Report::groups`] mean. What holds for a whole group is said in its first row only.
+    /// Returns an explanation of the metrics for each entry of [`Report::groups`]. A sentence about a whole group
+    /// appears only in its first entry.
     pub fn about_groups(&self) -> Vec<String> {
         let mut said = HashSet::new();
         let about = |load: &GroupLoad| {
@@ -80,7 +82,8 @@ impl Report {
         self.groups.iter().map(about).collect()
     }
 
-    /// The topic that the questions are about.
+    /// Returns the topic to analyse: the chosen one, else one that a group reads, else the first. `None` if no topic's
+    /// replica assignment is known.
     pub fn topic(&self) -> Option<&TopicState> {
         let named = |name: &str| self.state.placed_topics().find(|topic| topic.name == name);
         let of_chosen = self
@@ -96,7 +99,8 @@ impl Report {
             .or_else(|| self.state.placed_topics().next())
     }
 
-    /// The group whose load the runs of a topic have.
+    /// Returns the group whose load is simulated on `topic`: the chosen group if it reads the topic, else the first
+    /// that does.
     pub fn group_of(&self, topic: &str) -> Option<&GroupLoad> {
         let mut readers = self.groups.iter().filter(|load| load.topic == topic);
         readers
@@ -105,12 +109,12 @@ impl Report {
             .or_else(|| readers.next())
     }
 
-    /// The group of [`Report::topic`].
+    /// Returns the group whose load is simulated on [`Report::topic`].
     pub fn group(&self) -> Option<&GroupLoad> {
         self.group_of(&self.topic()?.name)
     }
 
-    /// What the runs of a topic rest on, in sentences.
+    /// Returns the assumptions of the simulations of `topic`, as sentences for the user.
     pub fn about_runs(&self, topic: &TopicState) -> Vec<String> {
         let mut sentences = vec![known::about_topic(topic)];
         let load = self.group_of(&topic.name);
@@ -142,7 +146,7 @@ impl Report {
         let clients = words::and_list(clients.map(words::client));
         sentences.extend((!clients.is_empty()).then(|| format!("They have the settings of {clients}.")));
 
-        // No tool prints the size of a record, or which client writes a topic. So a quota is not played.
+        // No tool prints the size of a record, or which client writes a topic, so quotas are not simulated.
         let mut by_leader: BTreeMap<_, f64> = BTreeMap::new();
         for partition in &topic.partitions {
             *by_leader.entry(partition.leader).or_default() += rates
@@ -170,8 +174,8 @@ impl Report {
         sentences
     }
 
-    /// The client whose settings the runs have: the first producer, which is made to fit, or the first consumer that
-    /// starts.
+    /// Returns the pasted client whose settings the simulations use for `role`: the first producer, whose settings are
+    /// adjusted if invalid, or the first consumer whose settings let it start.
     pub(crate) fn client(&self, role: Role) -> Option<&Client> {
         self.cluster
             .clients

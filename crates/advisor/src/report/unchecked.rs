@@ -1,4 +1,4 @@
-//! *Not checked*: what the texts do not say, and what would say it.
+//! The report section *Not checked*: what the pasted texts lack, and which output would supply it.
 
 use super::Report;
 use crate::cluster::{Client, Role};
@@ -7,7 +7,7 @@ use crate::words::and_list;
 use partitura_engine::setup::Setting;
 
 impl Report {
-    /// A sentence for each thing that the answers do not cover.
+    /// Returns a sentence for each thing that the advisor could not check from the pasted texts.
     pub fn unchecked(&self) -> Vec<String> {
         let (cluster, state) = (&self.cluster, &self.state);
         let topics = |is_meant: fn(&TopicState) -> bool| {

@@ -1,4 +1,5 @@
-//! The rules about the code around a consumer. No file of settings shows that, so they concern only a design.
+//! The rules about the application code around a consumer. No config file shows that code, so they apply only to
+//! designs.
 
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
@@ -8,7 +9,7 @@ use crate::stage::set_all;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, Setup};
 
-/// An outage that a database has now and then, as in a failover or a restart.
+/// The length of a typical database outage, such as a failover or a restart.
 const OUTAGE_MS: u64 = 60_000;
 const EXACTLY_ONCE: &str = "exactly_once_v2";
 
@@ -21,7 +22,7 @@ pub(super) static RULES: [Rule; 7] = [
             Criterion::Grows(Measure::PROCESSED),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
-            // It stands for the writers of its topics.
+            // In a design, this setting on a consumer means that its topics have a transactional writer.
             client.settings.get(Setting::TRANSACTIONAL_ID)?;
             let is_blind = client.settings.value(Setting::ISOLATION_LEVEL) != Some("read_committed");
             is_blind.then(|| Change::default().with(Setting::ISOLATION_LEVEL, "read_committed"))
@@ -179,7 +180,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
 ];
 
-/// The waits between the attempts at one record.
+/// Returns the backoff delays between the attempts at one record, or `None` if the setting is invalid.
 fn waits_ms(settings: &Settings) -> Option<Vec<u64>> {
     let (setting, mut setup) = (Setting::RETRY_DELAYS_MS, Setup::new(0, "topic"));
     settings

@@ -105,7 +105,8 @@ pub(super) static RULES: [Rule; 5] = [
             Criterion::Above(Measure::LAG_MS, 5_000),
         ),
         check: Check::Brokers(|brokers| {
-            // The topic has the brokers' minimum. With 3, three copies would stop at each restart, too.
+            // The offsets topic inherits the brokers' `min.insync.replicas`. If that is 3, even three replicas would
+            // stop commits at each restart.
             let needs_all = brokers.number(Setting::MIN_INSYNC_REPLICAS) > Some(2);
             let change = Change::default().with(OFFSETS_REPLICATION_FACTOR, 3);
             (brokers.number(OFFSETS_REPLICATION_FACTOR)? == 1)

@@ -1,4 +1,4 @@
-//! The rules about the size of a group. No file of settings shows its load, so they concern only a design.
+//! The rules about the size of a consumer group. No config file shows its load, so they apply only to designs.
 
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
@@ -10,9 +10,10 @@ use partitura_engine::setup::Setting;
 
 /// Above this utilization on a normal day, a group has too little headroom.
 const MAX_UTILIZATION_PERCENT: u64 = 80;
-/// The utilization that a cure aims at.
+/// The consumer utilization that a remedy aims for.
 const CURED_UTILIZATION_PERCENT: u64 = 50;
-/// The time for one record in the runs of these rules. So a rate is also a utilization in percent.
+/// The processing time per record in the runs of these rules. At 10 ms, the records per second equal the utilization in
+/// percent.
 const PROCESSING_MS: u64 = 10;
 const FALLS_BEHIND: Harm = Harm::new("fell behind", Criterion::Above(Measure::UNPROCESSED, 100));
 
@@ -22,7 +23,7 @@ pub(super) static RULES: [Rule; 3] = [
         story: "The traffic triples, and the group gets two more consumers. One partition has work for only one of them.",
         harm: FALLS_BEHIND,
         check: Check::Client(Role::Consumer, |client, _| {
-            // Only a reader of the source has a rate. A topic of totals may well have one partition.
+            // Only a group that reads a source topic has a rate. A topic of aggregates may well have one partition.
             client.settings.get(Setting::RATE)?;
             (client.settings.number(Setting::PARTITIONS)? == 1).then(|| Change::default().with(Setting::PARTITIONS, 3))
         }),
@@ -50,7 +51,7 @@ pub(super) static RULES: [Rule; 3] = [
             Criterion::Exceeds(Measure::CONSUMERS, Measure::CONSUMERS_WITH_WORK),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
-            // One more is a standby.
+            // One extra consumer is acceptable as a standby.
             let partitions = client.settings.number(Setting::PARTITIONS)?;
             let is_wasteful = client.settings.number(Setting::CONSUMERS)? > partitions + 1;
             is_wasteful.then(|| Change::default().with(Setting::CONSUMERS, partitions))
@@ -100,7 +101,7 @@ fn busy_consumers(settings: &Settings) -> Option<u64> {
     )
 }
 
-/// The share of the time in which they work, if the load is even. `None` unless they read the source.
+/// Returns the utilization of the consumers under an even load, or `None` unless they read a source topic.
 fn utilization_percent(settings: &Settings) -> Option<u64> {
     settings.get(Setting::RATE)?;
     let work_ms = settings.number(Setting::RATE)? * number_or_default(settings, Setting::PROCESSING_MS);

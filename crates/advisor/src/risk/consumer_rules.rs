@@ -35,7 +35,7 @@ pub(super) static RULES: [Rule; 7] = [
             script.set(Setting::GROUP_INITIAL_REBALANCE_DELAY_MS, 0);
             script.set(Setting::PROCESSING_MS, 20_000);
             script.set(Setting::RATE, 1);
-            // A static member is back at once.
+            // A static member rejoins at once after the restart.
             script.set(Setting::GROUP_INSTANCE_ID, "worker");
             script.act(moment.at_ms + 10_000, "crash:c1");
             script.act(moment.at_ms + 11_000, "start:c1");
@@ -55,7 +55,7 @@ pub(super) static RULES: [Rule; 7] = [
             let (records, fitting) = poll_and_limit(&client.settings);
             // librdkafka hands out one record at a time.
             let is_too_many = records > fitting && client.library == ClientLibrary::Java;
-            // The board of a design offers 10.
+            // The design board offers 10 as a value of `max.poll.records`.
             let most = if client.settings.get(Setting::PROCESSING_MS).is_some() {
                 10
             } else {
@@ -72,7 +72,7 @@ pub(super) static RULES: [Rule; 7] = [
             is_too_many.then_some(change)
         }),
         inject_faults: |moment| {
-            // 100 records fit into the interval of the run. More than 250 would only make it longer.
+            // In the run, 100 records fit into `max.poll.interval.ms`. More than 250 would only make the run longer.
             let (records, fitting) = poll_and_limit(moment.client);
             let script = &mut *moment.script;
             script.set(
@@ -157,7 +157,7 @@ pub(super) static RULES: [Rule; 7] = [
             script.set(Setting::AUTO_COMMIT_INTERVAL_MS, interval_ms);
             script.set(Setting::CONSUMERS, 1);
             script.set(Setting::RATE, 30);
-            // A static member is back at once.
+            // A static member rejoins at once after the restart.
             script.set(Setting::GROUP_INSTANCE_ID, "worker");
             script.act(moment.at_ms + 8_000, "crash:c1");
             script.act(moment.at_ms + 9_000, "start:c1");
@@ -200,9 +200,9 @@ pub(super) static RULES: [Rule; 7] = [
                 client.settings.number(Setting::HEARTBEAT_INTERVAL_MS)?,
                 session(&client.settings).1,
             );
-            // With a longer one, the consumer does not start.
+            // With a heartbeat interval beyond the session timeout, the consumer does not start.
             let is_rare = session_ms / 2 < heartbeat_ms && heartbeat_ms < session_ms;
-            // The default also fits after the cure of a long session timeout.
+            // The default of 3 s still fits after the remedy for a long session timeout.
             is_rare.then(|| Change::default().with(Setting::HEARTBEAT_INTERVAL_MS, (session_ms / 3).min(3_000)))
         }),
         inject_faults: |moment| {
@@ -223,7 +223,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
 ];
 
-/// The setting with the session timeout of a consumer's protocol, and its milliseconds.
+/// Returns the session timeout setting for the consumer's group protocol, and its value in milliseconds.
 fn session(settings: &Settings) -> (&'static Setting, u64) {
     let setting = match settings.value(Setting::GROUP_PROTOCOL) {
         Some("consumer") => Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
@@ -232,13 +232,15 @@ fn session(settings: &Settings) -> (&'static Setting, u64) {
     (setting, number_or_default(settings, setting))
 }
 
-/// The setting with the milliseconds between two commits, if a timer makes them.
+/// Returns the commit interval setting and its value in milliseconds. `None` if no interval is set, or commits are not
+/// automatic.
 fn commit_interval(settings: &Settings) -> Option<(&'static Setting, u64)> {
     if let Some(interval_ms) = settings.number(Setting::COMMIT_INTERVAL_MS) {
         return Some((Setting::COMMIT_INTERVAL_MS, interval_ms));
     }
     let setting = Setting::AUTO_COMMIT_INTERVAL_MS;
-    // The client's own default is true. A framework, whose keys have a prefix, may have another one.
+    // In the plain client, `enable.auto.commit` defaults to true. A framework, whose keys have a prefix, may have
+    // another default.
     let is_plain = settings.get(setting)?.key == setting.name || settings.notation.syntax == Syntax::DotNet;
     let is_on = settings
         .value(Setting::ENABLE_AUTO_COMMIT)
@@ -246,9 +248,9 @@ fn commit_interval(settings: &Settings) -> Option<(&'static Setting, u64)> {
     Some((setting, settings.number(setting).filter(|_| is_on)?))
 }
 
-/// The records of one poll, and how many of them a slow database gets through between two polls.
+/// Returns `max.poll.records`, and how many records fit into `max.poll.interval.ms` with a slow database.
 fn poll_and_limit(settings: &Settings) -> (u64, u64) {
-    // Only a design says how long its work takes on a good day.
+    // Only a design states its normal processing time.
     let slow_ms = (number_or_default(settings, Setting::PROCESSING_MS) * 3 / 2).max(SLOW_MS);
     let interval_ms = number_or_default(settings, Setting::MAX_POLL_INTERVAL_MS);
     (

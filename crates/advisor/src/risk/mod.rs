@@ -1,4 +1,5 @@
-//! *Settings that do harm*: the rules, what they suspect, and the runs that confirm it.
+//! The report section *Settings that do harm*: the rules that flag risky settings, and the simulations that confirm the
+//! risks.
 
 mod application_rules;
 mod broker_rules;
@@ -38,27 +39,28 @@ impl Rule {
     }
 }
 
-/// A rule with all that it suspects.
+/// A rule together with everything in the cluster that it has flagged.
+#[allow(missing_docs)] // Plain data.
 pub struct Risk {
-    /// The rule.
     pub rule: &'static Rule,
-    /// Each topic or client, or the brokers. There is at least one.
+    /// The flagged topics, clients, brokers or controllers. Never empty.
     pub cases: Vec<Case>,
 }
 
-/// One thing that a rule suspects.
+/// One finding of a rule: a flagged topic, client, or set of brokers or controllers, with its remedy.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Case {
-    /// What it is.
+    /// The flagged part of the cluster.
     pub subject: Subject,
-    /// What must be different.
+    /// The change of settings or replication factor that removes the risk.
     pub change: Change,
-    /// The way there.
+    /// The steps that apply `change` to the real cluster.
     pub cure: Cure,
 }
 
 impl Risk {
-    /// What each rule suspects. `has_two_hashes` says that both Java and librdkafka write one topic.
+    /// Applies every rule, and returns a risk for each that flags something. `has_two_hashes` says that both Java and
+    /// librdkafka write to one topic.
     pub fn all(cluster: &Cluster, state: &ClusterState, has_two_hashes: bool) -> Vec<Self> {
         let brokers = broker_settings(cluster, state);
         let risk = |rule: &'static Rule| {
@@ -124,7 +126,7 @@ impl Risk {
         Rule::all().into_iter().filter_map(risk).collect()
     }
 
-    /// The topics or the clients that it is about, in words.
+    /// Returns the flagged topics or clients as a list for display.
     pub fn subjects(&self, cluster: &Cluster, state: &ClusterState) -> String {
         let list = and_list(self.cases.iter().map(|case| case.subject.label(cluster, state)));
         match self.cases[0].subject {
@@ -136,7 +138,7 @@ impl Risk {
         }
     }
 
-    /// What its cures change: `3 copies and min.insync.replicas=2`.
+    /// Summarises the changes that the remedies make, such as `3 replicas and min.insync.replicas=2`.
     pub fn cure_text(&self) -> String {
         let mut changes: Vec<String> = Vec::new();
         for change in self.cases.iter().flat_map(|case| case.cure.changes()) {
@@ -147,7 +149,8 @@ impl Risk {
         words::and_list(changes)
     }
 
-    /// What a person must know before the cure: that it needs a further broker, or would stop writes now.
+    /// Returns warnings to read before applying the remedy, such as that it needs another broker or would stop writes
+    /// now.
     pub fn cautions(&self, state: &ClusterState) -> Vec<String> {
         let cures: Vec<&Cure> = self.cases.iter().map(|case| &case.cure).collect();
         crate::cure::cautions(&cures, state)
@@ -159,7 +162,8 @@ fn offsets_topic(state: &ClusterState) -> Option<(usize, &TopicState)> {
     state.topics.iter().enumerate().find(|(_, topic)| is_it(topic))
 }
 
-/// The settings of the brokers. Once the offsets topic exists, its own copies and minimum count instead of theirs.
+/// Returns the broker settings that the rules check. If `__consumer_offsets` was described, its actual replica count
+/// and `min.insync.replicas` replace the configured values.
 pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settings {
     let mut settings = cluster.brokers.settings.clone();
     if let Some((_, topic)) = offsets_topic(state) {

@@ -1,4 +1,5 @@
-//! The rules about producers. Their runs have all pasted settings of the producer, so a cure must work beside them.
+//! The rules about producers. Their runs use all pasted settings of the producer, so a remedy must work together with
+//! those.
 
 use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::{is_idempotent, number_or_default};
@@ -26,7 +27,8 @@ pub(super) static RULES: [Rule; 5] = [
             let (leader, followers) = moment.replicas.split_at(1);
             let followers = joined(followers.iter().map(|id| format!("b{id}")), ",");
             moment.script.set(Setting::RATE, 200);
-            // A follower that is quicker than the batches come waits at the leader, and gets each at once.
+            // The delay must exceed `linger.ms`. Otherwise a follower's fetch waits at the leader and gets each batch
+            // at once.
             let delay_ms = number_or_default(moment.client, Setting::LINGER_MS).min(1_000) + 100;
             moment.script.act(
                 moment.at_ms - 3_000,
@@ -121,12 +123,13 @@ pub(super) static RULES: [Rule; 5] = [
 ];
 
 fn can_duplicate(settings: &Settings) -> bool {
+    // Duplicates come from retries, and a producer with `acks=0` gets no response to retry on.
     settings.value(Setting::ACKS) != Some("0")
         && settings.value(Setting::RETRIES) != Some("0")
         && !is_idempotent(settings)
 }
 
-/// Adds idempotence, and what it needs.
+/// Adds `enable.idempotence=true` to `change`, with the `acks` and in-flight limit that it requires.
 fn with_idempotence(change: Change, settings: &Settings) -> Change {
     let has_many = settings.number(IN_FLIGHT) > Some(ProducerConfig::MAX_IN_FLIGHT.into());
     let needs_acks = settings.value(Setting::ACKS) == Some("1") && !change.sets(Setting::ACKS);
@@ -140,13 +143,15 @@ fn has_few_retries(settings: &Settings) -> bool {
     settings.number(Setting::RETRIES).is_some_and(|retries| retries < 100)
 }
 
-/// A failover takes the brokers' session timeout, and then the time until the producer learns of the new leader.
+/// Whether `delivery.timeout.ms` is shorter than a failover: the broker session timeout, plus the time until the
+/// producer learns of the new leader.
 fn has_short_timeout(settings: &Settings, brokers: &Settings) -> bool {
     let failover_ms = number_or_default(brokers, SESSION).saturating_add(5_000);
     settings.number(DELIVERY).is_some_and(|timeout| timeout < failover_ms)
 }
 
-/// A record fails with whichever ends first, its retries or its time. So one cure mends both.
+/// Returns a change that raises `retries` and `delivery.timeout.ms` where they are too low. A record fails when either
+/// runs out, so one remedy covers both.
 fn patience(settings: &Settings, brokers: &Settings) -> Change {
     let timeout_ms = number_or_default(brokers, SESSION)
         .saturating_mul(2)
@@ -156,9 +161,11 @@ fn patience(settings: &Settings, brokers: &Settings) -> Change {
     without_new_duplicates(change, settings)
 }
 
-/// A producer that never sent a record again must not begin to store some twice, also not with a second cure.
+/// Adds idempotence to `change` if the producer could otherwise start to write duplicates, even in combination with a
+/// second remedy.
 fn without_new_duplicates(change: Change, settings: &Settings) -> Change {
-    // With acks=0 and retries=0, it takes both cures. Idempotence needs both, too, so each cure has all three.
+    // With `acks=0` and `retries=0`, duplicates appear only after both remedies. Idempotence needs both too, so each
+    // remedy makes all three changes.
     let cured = change.applied_to(settings);
     let lacks_both = settings.value(Setting::ACKS) == Some("0") && settings.value(Setting::RETRIES) == Some("0");
     if lacks_both && settings.value(Setting::ENABLE_IDEMPOTENCE) == Some("false") {

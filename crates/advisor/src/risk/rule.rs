@@ -1,4 +1,5 @@
-//! The form of a rule. A rule only suspects a setting. Runs with and without the cure decide.
+//! The definition of a risk rule. A rule only flags a setting. Simulations with and without the remedy decide whether
+//! it does harm.
 
 use crate::cluster::{Client, NodeNumber, Role, Settings};
 use crate::cure::Change;
@@ -7,69 +8,70 @@ use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 use partitura_run::trial::{Reading, Script};
 
-/// A setting that can do harm.
+/// A rule that flags a potentially harmful setting, with a failure scenario that tests it.
 pub struct Rule {
-    /// The title of its warning.
+    /// The title of the warning.
     pub title: &'static str,
-    /// What happens in its runs.
+    /// A description of the failure scenario, for the user.
     pub story: &'static str,
-    /// What counts as harm.
+    /// The outcome of a run that counts as harm.
     pub harm: Harm,
     pub(crate) check: Check,
-    /// Adds the story to a run. Returns how many seconds the run lasts after [`Moment::at_ms`].
+    /// Adds the failure scenario to a run. Returns how many seconds the run lasts after [`Moment::at_ms`].
     pub(crate) inject_faults: fn(&mut Moment) -> u64,
-    /// A sentence that belongs to its cure.
+    /// Extra advice that is shown with the remedy.
     pub(crate) remark: Option<&'static str>,
 }
 
-/// What a rule looks at, and how it finds its cure. `None` means that all is well.
+/// The part of the cluster that a rule inspects, with the function that checks it. A function that returns
+/// `Option<Change>` gives the remedy, or `None` if all is well.
 pub(crate) enum Check {
-    /// Each topic. It is suspected if the rule concerns one of its partitions.
+    /// Checks each topic, and flags it if `concerns` is true for one of its partitions.
     Topic {
         concerns: fn(&TopicState, &PartitionNow) -> bool,
         cure: fn(&TopicState) -> Change,
     },
-    /// The settings of the brokers.
+    /// Checks the broker settings.
     Brokers(fn(&Settings) -> Option<Change>),
-    /// The quorum of controllers, if a text names it.
+    /// Checks the controller quorum, if a pasted text describes it.
     Controllers(fn(&Quorum) -> bool),
-    /// Whether the brokers have a `min.insync.replicas` that controllers with their own processes do not know.
+    /// Checks whether the brokers have a `min.insync.replicas` that the dedicated controllers do not know.
     MinimumOfBrokers,
-    /// Each client of a role. The settings are those of the brokers.
+    /// Checks each client of a role. The `Settings` argument has the broker settings.
     Client(Role, fn(&Client, &Settings) -> Option<Change>),
-    /// What the person has said about the clients that write a topic. No tool prints that.
+    /// Checks whether the user has said that Java and librdkafka clients write to one topic. No tool prints that.
     TwoHashes,
 }
 
-/// One run of a rule, while its story is added.
+/// The context in which a rule adds its failure scenario to the script of one run.
 pub(crate) struct Moment<'m> {
     pub(crate) script: &'m mut Script,
-    /// When the story begins.
+    /// The simulated time at which the failure scenario begins.
     pub(crate) at_ms: u64,
-    /// The number of the pair of runs, from 0.
+    /// The zero-based index of this pair of runs, with and without the remedy. Rules use it to vary the fault.
     pub(crate) turn: u64,
-    /// The leader of a partition that the rule concerns, and then its followers. A cure adds none to them.
+    /// The leader of an affected partition, followed by its followers. Replicas that a remedy adds are not included.
     pub(crate) replicas: &'m [NodeNumber],
-    /// The settings of the brokers, and those of the client. In the run with the cure they have the cure.
+    /// The broker settings. In the run with the remedy, they and `client` include its changes.
     pub(crate) brokers: &'m Settings,
     pub(crate) client: &'m Settings,
-    /// The real controllers, if they are known.
+    /// The controller quorum of the real cluster, if it is known.
     pub(crate) quorum: Option<&'m Quorum>,
-    /// Whether this is the run with the cure.
+    /// Whether this is the run with the remedy.
     pub(crate) is_cured: bool,
     /// The records per second at which a fetch of the run fills as fast as a real one, if the real rate is known.
     pub(crate) real_rate: Option<f64>,
 }
 
 impl Moment<'_> {
-    /// Adds an action for each of these brokers, some milliseconds after the start of the story.
+    /// Schedules `action` for each of `brokers`, `after_ms` after the start of the failure scenario.
     pub(crate) fn act(&mut self, after_ms: u64, action: &str, brokers: &[NodeNumber]) {
         for broker in brokers {
             self.script.act(self.at_ms + after_ms, format!("{action}:b{broker}"));
         }
     }
 
-    /// Gives the run these settings of the brokers.
+    /// Applies the brokers' values of `settings` to the run.
     pub(crate) fn with_broker_settings(&mut self, settings: &[&Setting]) {
         crate::stage::set_all(self.script, self.brokers, |name| {
             settings.iter().any(|setting| setting.name == name)
@@ -77,23 +79,23 @@ impl Moment<'_> {
     }
 }
 
-/// What counts as harm in a run.
+/// The outcome of a run that confirms a risk, such as lost records or stopped writes.
 #[derive(Debug, Clone, Copy)]
 pub struct Harm {
     /// The harm as a phrase that follows *17 of 20 runs*.
     pub words: &'static str,
-    /// Whether records are gone.
+    /// Whether the harm is data loss.
     pub loses_records: bool,
     pub(crate) criterion: Criterion,
 }
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Criterion {
-    /// This measure grows during the story.
+    /// The metric grows during the failure scenario.
     Grows(&'static Measure),
-    /// This measure ends above a value.
+    /// The metric ends above this value.
     Above(&'static Measure, u64),
-    /// The first measure ends above the second.
+    /// The first metric ends above the second.
     Exceeds(&'static Measure, &'static Measure),
     /// A partition cannot be written for more than this many seconds.
     Stops(u64),
@@ -121,7 +123,7 @@ impl Harm {
         }
     }
 
-    /// Whether a story has done it, by the readings at its start and at its end.
+    /// Whether the harm occurred, judged by the measurements at the start and end of the failure scenario.
     pub fn is_done(&self, start: &Reading, end: &Reading) -> bool {
         match self.criterion {
             Criterion::Grows(measure) => end.metric(measure) > start.metric(measure),

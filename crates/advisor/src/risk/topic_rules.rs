@@ -1,4 +1,4 @@
-//! The rules about the copies and the settings of a topic. Their runs have producers with `acks=all`.
+//! The rules about the replicas and the settings of a topic. Their runs have producers with `acks=all`.
 
 use super::rule::{Check, Harm, Moment, Rule};
 use crate::cure::Change;
@@ -6,9 +6,9 @@ use crate::state::TopicState;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
-/// A fault in the night is seldom mended sooner.
+/// A retention below this is flagged, because an outage at night is seldom fixed sooner.
 const SHORT_RETENTION_MS: u64 = 6 * 3_600_000;
-/// A partition that gets 5 KB a second has this much in that time.
+/// A `retention.bytes` below this is flagged. A partition that gets 5 KB/s fills it in about `SHORT_RETENTION_MS`.
 const SMALL_RETENTION_BYTES: u64 = 100_000_000;
 const DELETED: Harm = Harm::loss("deleted records before the group read them", Measure::LOST_BY_GROUP);
 
@@ -72,7 +72,7 @@ pub(super) static RULES: [Rule; 6] = [
         },
         inject_faults: |moment| {
             let (others, follower) = moment.replicas.split_at(moment.replicas.len() - 1);
-            // The controller looks for such elections every five minutes.
+            // By default, the controller checks for unclean elections only every five minutes.
             moment.script.set(Setting::UNCLEAN_LEADER_ELECTION_INTERVAL_MS, 1_000);
             moment.act(0, "stop", follower);
             moment.act(3_000, "stop", others);
@@ -106,7 +106,8 @@ pub(super) static RULES: [Rule; 6] = [
     },
 ];
 
-/// The consumers are away for eight seconds. Without the cure, `limit` keeps the records of about three.
+/// Stops the consumers for eight seconds. Without the remedy, the retention setting `limit` keeps about three seconds
+/// of records. Returns the length of the scenario in seconds.
 fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
     let script = &mut *moment.script;
     for often in [
@@ -122,7 +123,8 @@ fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
     13
 }
 
-/// The smallest change after which one broker can be missing, and two copies have each acknowledged record.
+/// Returns the smallest change after which the topic tolerates one broker being down, and each acknowledged record is
+/// on two replicas.
 pub(crate) fn sound(topic: &TopicState) -> Change {
     let fewest = topic.fewest_replicas();
     let wanted = (fewest < 3).then(|| topic.replication_factor.map_or(3, |factor| factor.clamp(3, 5)) as usize);
@@ -137,7 +139,7 @@ pub(crate) fn sound(topic: &TopicState) -> Change {
             Setting::MIN_INSYNC_REPLICAS,
             minimum,
         )
-        // An unclean election does no harm until there is a second copy.
+        // An unclean election does no harm until there is a second replica.
         .with_if(
             topic.is_unclean && fewest == 1,
             Setting::UNCLEAN_LEADER_ELECTION_ENABLE,

@@ -1,4 +1,5 @@
-//! The result in short: a verdict, six metrics, and a bar for each reason to have brokers.
+//! The summary of a sizing result: a verdict, six metrics, and a bar for each factor that can set the number of
+//! brokers.
 
 use super::load::PartitionNeed;
 use super::numbers::speed;
@@ -6,34 +7,35 @@ use super::resource::BrokerResource;
 use super::size::ClusterSize;
 use partitura_format::{bytes_rounded, capitalised, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
 
-/// A main result.
+/// One headline number of a sizing result, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SizeMetric {
-    /// `Brokers`
+    /// The name of the metric, such as `Brokers`.
     pub name: &'static str,
-    /// With its unit.
+    /// The formatted value, with its unit.
     pub value: String,
     /// A few words that follow the value: `set by the disk space`.
     pub detail: String,
 }
 
-/// How many of the brokers one resource fills, or how many the copies need.
+/// A bar in the sizing chart: how many brokers one resource requires, or the replication factor does.
 #[derive(Debug, Clone, PartialEq)]
 pub struct BrokerBar {
-    /// `Disk space`
+    /// The label of the bar, such as `Disk space`.
     pub name: String,
     /// The number of brokers, with at most two decimals.
     pub value: String,
     /// The bar's number of brokers as a share of all brokers, from 0 to 1.
     pub share: f64,
-    /// The part of all brokers that is kept free for a failure. It is 0 for the copies.
+    /// The fraction of all brokers that is kept spare for a failure. 0 for the bar of the replication factor.
     pub spare_share: f64,
-    /// Whether it sets the number of brokers. Exactly one bar does.
+    /// Whether this bar determines the number of brokers. Exactly one bar does.
     pub is_decisive: bool,
 }
 
 impl ClusterSize {
-    /// Says whether the brokers are there for power or for failures, and warns if the numbers alone would mislead.
+    /// Returns sentences that say whether the brokers are needed for capacity or for fault tolerance, with warnings if
+    /// the numbers alone would mislead.
     pub fn verdict(&self) -> String {
         let warnings = [self.slow_work_warning(), self.uneven_failover_warning()];
         let sentences: Vec<String> = [self.short_verdict()]
@@ -53,7 +55,8 @@ impl ClusterSize {
         })
     }
 
-    /// Leaders move whole. So one broker gets more than its share, even if they are spread as well as possible.
+    /// Returns a warning if a failover would overload a broker. Leadership moves in whole partitions, so one broker can
+    /// get more than its share even with the best spread.
     fn uneven_failover_warning(&self) -> Option<String> {
         if self.spare_brokers == 0 {
             return None;
@@ -93,12 +96,12 @@ impl ClusterSize {
         }
     }
 
-    /// The name of what sets the number of brokers.
+    /// Returns the name of the factor that determines the number of brokers: a resource, or the replication factor.
     pub fn brokers_reason(&self) -> &'static str {
         self.brokers_set_by().map_or("copies", BrokerResource::name)
     }
 
-    /// The name of what sets the number of partitions.
+    /// Returns the name of the factor that determines the number of partitions, such as `work` or `brokers`.
     pub fn partitions_reason(&self) -> &'static str {
         self.partitions_set_by().map_or("brokers", PartitionNeed::name)
     }
@@ -133,7 +136,7 @@ impl ClusterSize {
         .map(|(name, value, detail)| SizeMetric { name, value, detail })
     }
 
-    /// A bar for each resource, and one for the copies.
+    /// Returns a bar for each broker resource, and one for the replication factor.
     pub fn broker_bars(&self) -> Vec<BrokerBar> {
         let all = self.brokers as f64;
         let bar = |resource: Option<BrokerResource>| {

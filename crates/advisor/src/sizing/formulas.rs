@@ -10,7 +10,7 @@ use serde::Serialize;
 /// One step of the calculation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SizingFormula {
-    /// What is calculated.
+    /// The name of the calculated quantity, such as `Peak writes`.
     pub name: String,
     /// The result, with its unit.
     pub value: String,
@@ -30,11 +30,11 @@ fn formula(name: impl Into<String>, value: String, words: impl Into<String>, num
 }
 
 impl ClusterSize {
-    /// What to keep in mind about the formulas.
+    /// A note for the user on the limits of the formulas.
     pub const CAVEAT: &str = "The formulas assume an even load. A hot key breaks that. \
         The record size should include key and headers. The cost is for disks only, without machines and traffic.";
 
-    /// All steps. Each uses only the inputs and the steps before it.
+    /// Returns all steps of the calculation. Each uses only the inputs and the steps before it.
     pub fn formulas(&self) -> Vec<SizingFormula> {
         let (given, load) = (&self.inputs, &self.load);
         let for_partitions = PartitionNeed::ALL.map(|need| {

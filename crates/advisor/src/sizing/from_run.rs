@@ -6,8 +6,8 @@ use partitura_format::round_to_digits;
 use partitura_run::Run;
 
 impl SizingInputs {
-    /// The load of the topic and the group that are shown, with the default assumptions. The sentences say where a
-    /// value is not simply that of the run.
+    /// Derives the inputs from the topic and group that `run` has in focus, with default assumptions. Also returns a
+    /// remark for each value that needs explaining, such as a substitute for a rate of 0.
     pub fn from_run(run: &Run) -> (Self, Vec<&'static str>) {
         let shown = run.focus();
         let topic = shown.topic();

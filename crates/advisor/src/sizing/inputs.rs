@@ -1,14 +1,15 @@
-//! The table of inputs. The dialog makes its fields from it, and the command line its options.
+//! The inputs of the sizing calculator, as one table from which the dialog builds its fields and the command line its
+//! options.
 
 use super::source::SizingSource;
 use partitura_engine::base::Limits;
 use partitura_format::four_digits_rounded;
 use serde::Serialize;
 
-/// A group of inputs.
+/// A section of related inputs of the sizing calculator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum InputSection {
-    /// What a run has, too.
+    /// The workload, which can be filled in from a run.
     Load,
     /// Assumptions about the load and the disks.
     Margins,
@@ -38,24 +39,25 @@ impl InputSection {
     }
 }
 
-/// One input: a row of the table.
+/// The definition of one input of the sizing calculator: its label, range and default.
 #[derive(Debug)]
+#[allow(missing_docs)] // Plain data.
 pub struct SizingInput {
-    /// The input's field in [`SizingInputs`] and in JSON. With hyphens, it is the option of the command line.
+    /// The name of the field in [`SizingInputs`] and in JSON. With hyphens, it is the command line option.
     pub name: &'static str,
-    /// The input's words, with the unit.
+    /// The label for display, with the unit.
     pub label: &'static str,
-    /// Where it is listed.
     pub section: InputSection,
     /// The smallest value.
     pub min: f64,
     /// The largest value.
     pub max: f64,
-    /// Whether it takes only whole numbers.
+    /// Whether the input accepts only whole numbers.
     pub is_whole: bool,
     /// The input's value if none is given.
     pub default: f64,
-    /// Where the default comes from, or a hint. It may be empty. The name of the source completes the sentence.
+    /// A note on where the default comes from, or a hint, or nothing. If there is a `source`, its name completes the
+    /// sentence.
     pub origin: &'static str,
     /// The document that has the default.
     pub source: Option<SizingSource>,
@@ -70,7 +72,7 @@ macro_rules! inputs {
     (@source $source:ident) => { Some(SizingSource::$source) };
     ($($name:ident: $section:ident, $label:literal, $kind:ident($min:expr, $max:expr) = $default:expr,
         $origin:literal $(, $source:ident)?;)*) => {
-        /// A value for each input. Each must be in the range of its [`SizingInput`].
+        /// The values of all inputs of the sizing calculator. Each must be in the range of its [`SizingInput`].
         #[derive(Debug, Clone, Copy, PartialEq, Serialize)]
         pub struct SizingInputs {
             $(#[doc = $label] pub $name: f64,)*
@@ -83,7 +85,7 @@ macro_rules! inputs {
         }
 
         impl SizingInput {
-            /// The table.
+            /// All inputs of the sizing calculator.
             pub const ALL: &[Self] = &[$(Self {
                 name: stringify!($name),
                 label: $label,
@@ -127,7 +129,7 @@ inputs! {
 }
 
 impl SizingInput {
-    /// What it accepts: `a whole number from 1 to 12`.
+    /// Describes the accepted values, such as `a whole number from 1 to 12`.
     pub fn range(&self) -> String {
         let whole = if self.is_whole { "whole " } else { "" };
         format!(
@@ -148,12 +150,12 @@ impl SizingInput {
         value.ok_or_else(|| format!("Enter {}.", self.range()))
     }
 
-    /// The input's value among the inputs.
+    /// Returns the value of this input in `inputs`.
     pub fn get(&self, inputs: &SizingInputs) -> f64 {
         *(self.field)(&mut { *inputs })
     }
 
-    /// Sets its value. A value outside the range becomes the nearest one inside.
+    /// Sets this input in `inputs`, clamped to its range and rounded if it must be whole.
     pub fn set(&self, inputs: &mut SizingInputs, value: f64) {
         let value = if self.is_whole { value.round() } else { value };
         *(self.field)(inputs) = value.clamp(self.min, self.max);

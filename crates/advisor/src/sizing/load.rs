@@ -4,15 +4,18 @@ use super::inputs::SizingInputs;
 use super::numbers::{speed, whole};
 use partitura_format::four_digits_rounded;
 
-/// The least room above the average. At 100 % use, a consumer or a broker never catches up after a pause. A guess.
+/// The minimum headroom factor over the average load. At 100 % utilization, a consumer or a broker never catches up
+/// after a pause. The value is a guess.
 pub(super) const MIN_ROOM: f64 = 1.25;
 /// The seconds of a day.
 pub(super) const DAY_S: f64 = 86_400.0;
 
-/// What the whole cluster must carry, in bytes and seconds. Disks fill with the average; all else must carry the peak.
+/// The load on the whole cluster, in bytes and seconds. Disk space is sized for the average, and everything else for
+/// the peak.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ClusterLoad {
-    /// The peak divided by the average. It is the only margin on speeds.
+    /// The headroom factor: the peak divided by the average, at least `MIN_ROOM`. This is the only safety margin on
+    /// throughput.
     pub room: f64,
     /// Records per second at peak.
     pub peak_rate: f64,
@@ -24,27 +27,28 @@ pub struct ClusterLoad {
     pub network_in: f64,
     /// Bytes per second out of all brokers at peak, to followers and consumers.
     pub network_out: f64,
-    /// The bytes of one day, in one copy.
+    /// The bytes written per day, before replication.
     pub daily: f64,
-    /// The bytes that are kept, in all copies.
+    /// The bytes retained, over all replicas.
     pub stored: f64,
     /// The size of all disks: the stored bytes and the free space.
     pub disk: f64,
     /// The size of all disks with tiered storage, which keeps only the local retention on them.
     pub tiered_disk: f64,
-    /// The bytes in the remote store then. It has one copy of each closed segment, also of those that are still local.
+    /// The bytes in the remote store with tiered storage, which holds each closed segment once, even if it is still on
+    /// local disk.
     pub remote: f64,
     /// The price of the disks without tiered storage, in dollars a month.
     pub cost: f64,
 }
 
 impl ClusterLoad {
-    /// The exact load.
+    /// Calculates the load from the inputs, without rounding.
     pub fn new(given: &SizingInputs) -> Self {
         Self::with_rounding(given, DAY_S, |value| value)
     }
 
-    /// The load if a day has `day_s` seconds, and `round` is applied to each metric on the way.
+    /// Calculates the load for a day of `day_s` seconds, applying `round` to each intermediate result.
     pub(super) fn with_rounding(given: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
         let room = given.peak.max(MIN_ROOM);
         let writes = round(given.rate * given.record_bytes / given.compression);
@@ -75,7 +79,7 @@ impl ClusterLoad {
         work.max(reads)
     }
 
-    /// The partitions that meet each [`PartitionNeed`].
+    /// Returns the smallest whole number of partitions that satisfies every [`PartitionNeed`].
     pub(super) fn min_partitions(&self, given: &SizingInputs) -> f64 {
         whole(
             self.min_consumers(given)
@@ -84,7 +88,8 @@ impl ClusterLoad {
     }
 }
 
-/// A reason for more partitions. Each consumer of a group needs one of its own.
+/// A factor that sets a minimum number of partitions. Consumer limits count too, because each consumer of a group needs
+/// its own partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PartitionNeed {
     /// The time that consumers spend on each record.
@@ -96,7 +101,7 @@ pub enum PartitionNeed {
 }
 
 impl PartitionNeed {
-    /// In the order in which they are shown.
+    /// All factors, in display order.
     pub const ALL: [Self; 3] = [Self::Work, Self::Reads, Self::Writes];
 
     /// The reason's name inside a sentence.
@@ -108,7 +113,7 @@ impl PartitionNeed {
         }
     }
 
-    /// How many partitions it fills at peak, as a fraction.
+    /// Returns the fractional number of partitions that this factor requires at peak.
     pub fn partitions(self, given: &SizingInputs, load: &ClusterLoad) -> f64 {
         match self {
             Self::Work => load.peak_rate * given.processing_ms / 1000.0,

@@ -1,7 +1,7 @@
 //! The calculator *How big a cluster?*: brokers, partitions, consumers and disks for one topic.
 //! `docs/handbook/sizing.md` explains each formula, and names its source.
 //!
-//! [`SizingInputs`] give a [`ClusterSize`]. Its methods have all the words that the page and the command line show.
+//! [`SizingInputs`] give a [`ClusterSize`], whose methods produce all the text that the page and the command line show.
 
 mod answer;
 mod formulas;

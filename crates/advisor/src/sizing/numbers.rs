@@ -1,4 +1,4 @@
-//! Whole numbers and speeds of the calculator.
+//! Rounds counts and formats throughputs for the sizing calculator.
 
 use partitura_format::{bytes_rounded, round_to_digits};
 
@@ -8,7 +8,7 @@ pub(super) fn whole(value: f64) -> f64 {
     round_to_digits(value, 12).ceil().max(1.0)
 }
 
-/// `50 MB/s`
+/// Formats a throughput, such as `50 MB/s`.
 pub(super) fn speed(bytes_per_s: f64) -> String {
     format!("{}/s", bytes_rounded(bytes_per_s))
 }

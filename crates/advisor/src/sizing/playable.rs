@@ -1,4 +1,4 @@
-//! Turns a result into a run that the simulator can play.
+//! Turns a sizing result into a run that the simulator can play.
 
 use super::inputs::SizingInputs;
 use super::numbers::whole;
@@ -9,21 +9,21 @@ use partitura_format::{bytes_rounded, counted, four_digits_rounded, grouped};
 use partitura_run::link::Task;
 use partitura_run::trial::Script;
 
-/// Records per second that keep a run light for a browser.
+/// The highest rate, in records per second, that a browser simulates with ease.
 const LIGHT_RATE: f64 = 20_000.0;
-/// Bytes per second that keep a run light for a browser.
+/// The highest write throughput, in bytes per second, that a browser simulates with ease.
 const LIGHT_WRITES: f64 = 50e6;
 /// The largest record that fits Kafka's default limits of a request and a batch.
 const LARGEST_RECORD_BYTES: f64 = 1e6;
-/// The run opens when the group has formed.
+/// The simulated time at which the link opens the run. The consumer group has formed by then.
 const OPENS_AT_US: u64 = 10_000_000;
 
-/// A run with the average load and one of the groups.
+/// A sizing result scaled down so that the simulator can play it, with the average load and one consumer group.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct PlayableRun {
-    /// How many times lower its rate is than that of the result.
+    /// The factor by which the record rate was divided to fit the simulator.
     pub factor: u64,
-    /// The calculator's result for that lower rate.
+    /// The sizing result for the scaled-down rate.
     pub size: ClusterSize,
 }
 
@@ -62,7 +62,7 @@ impl PlayableRun {
         ))
     }
 
-    /// The run's brokers. The scenario has three controllers, each in a broker's process.
+    /// Returns the number of brokers in the run. There are at least three, because three of them are also controllers.
     pub fn brokers(&self) -> u64 {
         self.size.brokers.max(3)
     }
@@ -88,10 +88,10 @@ impl PlayableRun {
         )
     }
 
-    /// The fragment of its link, without the `#`.
+    /// Returns the URL fragment that opens the run, without the `#`.
     ///
     /// # Errors
-    /// The first setting that the simulator refuses.
+    /// A message about the first setting that the simulator refuses.
     pub fn fragment(&self) -> Result<String, String> {
         let mut script = Script::default();
         for (setting, value) in self.settings() {

@@ -1,4 +1,4 @@
-//! What a broker can run out of.
+//! The resources of a broker that limit its capacity.
 
 use super::inputs::SizingInputs;
 use super::load::ClusterLoad;
@@ -11,22 +11,22 @@ pub(super) const READS_PER_WRITE: f64 = 4.0;
 /// A limit of one broker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BrokerResource {
-    /// The CPU that bytes cost.
+    /// The CPU, whose use grows with the bytes read and written.
     Cpu,
-    /// The records per second that it takes as a leader. Small records reach this limit before any limit of bytes.
+    /// The records per second that a broker accepts as a leader. Small records reach this limit before any byte limit.
     Records,
-    /// Outgoing bytes. With at least one group, no less goes out than comes in.
+    /// The outgoing network bandwidth. With at least one consumer group, at least as much goes out as comes in.
     Network,
-    /// The bytes per second that it appends, as leader and as follower.
+    /// The bytes per second that a broker appends, as leader and as follower.
     DiskSpeed,
-    /// The bytes that it keeps.
+    /// The bytes that a broker can store.
     DiskSpace,
-    /// The copies of partitions that it holds.
+    /// The number of partition replicas that a broker can host.
     Partitions,
 }
 
 impl BrokerResource {
-    /// In the order in which they are shown.
+    /// All resources, in display order.
     pub const ALL: [Self; 6] = [
         Self::Cpu,
         Self::Records,
@@ -48,7 +48,7 @@ impl BrokerResource {
         }
     }
 
-    /// How many brokers the load fills with this resource, as a fraction.
+    /// Returns the fractional number of brokers that `load` requires for this resource.
     pub fn need(self, given: &SizingInputs, load: &ClusterLoad) -> f64 {
         match self {
             Self::Cpu => {

@@ -6,22 +6,23 @@ use super::numbers::whole;
 use super::resource::BrokerResource;
 use partitura_format::round_to_digits;
 
-/// The result of the calculator.
+/// The result of the sizing calculator: how many brokers, partitions and consumers a load needs.
 #[derive(Debug, Clone, Copy, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ClusterSize {
-    /// What it was calculated from.
     pub inputs: SizingInputs,
-    /// What it carries.
+    /// The throughput and storage that follow from the inputs.
     pub load: ClusterLoad,
-    /// The resource that fills the most brokers.
+    /// The bottleneck: the resource that requires the most brokers.
     pub tightest: BrokerResource,
-    /// The brokers that the tightest resource fills, rounded up.
+    /// The number of brokers that the bottleneck resource requires, rounded up.
     pub working_brokers: u64,
-    /// The brokers that may be down: 1, but 0 with one copy, because a spare broker has no data to take over then.
+    /// The number of brokers that may be down: 1, or 0 with replication factor 1, where a spare broker has no data to
+    /// take over with.
     pub spare_brokers: u64,
-    /// The working and the spare brokers, and at least one for each copy.
+    /// The total of working and spare brokers, and at least the replication factor.
     pub brokers: u64,
-    /// A multiple of the brokers, so that each of them leads the same number.
+    /// The number of partitions, a multiple of `brokers` so that each broker leads equally many.
     pub partitions: u64,
     /// The whole partitions that one consumer can handle.
     pub partitions_per_consumer: u64,
@@ -30,7 +31,7 @@ pub struct ClusterSize {
 }
 
 impl ClusterSize {
-    /// The exact size.
+    /// Calculates the cluster size from `inputs`, without rounding intermediate results.
     pub fn new(inputs: SizingInputs) -> Self {
         Self::from_load(inputs, ClusterLoad::new(&inputs))
     }
@@ -41,7 +42,7 @@ impl ClusterSize {
         let spare_brokers = u64::from(inputs.copies > 1.0);
         let brokers = (working_brokers + spare_brokers).max(inputs.copies as u64);
         let partitions = (load.min_partitions(&inputs) as u64).next_multiple_of(brokers);
-        // A consumer reads whole partitions. So 16 partitions overload one of 15 consumers that are just enough.
+        // A consumer reads whole partitions. If 15 consumers are just enough, 16 partitions overload one of them.
         let share = round_to_digits(partitions as f64 / load.min_consumers(&inputs), 12);
         let partitions_per_consumer = (share as u64).clamp(1, partitions);
         Self {
@@ -57,17 +58,17 @@ impl ClusterSize {
         }
     }
 
-    /// How many brokers that resource fills, as a fraction.
+    /// Returns the fractional number of brokers that `resource` requires.
     pub fn brokers_for(&self, resource: BrokerResource) -> f64 {
         resource.need(&self.inputs, &self.load)
     }
 
-    /// How many partitions that need fills, as a fraction.
+    /// Returns the fractional number of partitions that `need` requires.
     pub fn partitions_for(&self, need: PartitionNeed) -> f64 {
         need.partitions(&self.inputs, &self.load)
     }
 
-    /// The resource that sets the number of brokers. `None` if the copies alone need as many.
+    /// The resource that determines the number of brokers. `None` if the replication factor alone requires as many.
     pub fn brokers_set_by(&self) -> Option<BrokerResource> {
         (self.brokers > self.inputs.copies as u64).then_some(self.tightest)
     }
@@ -77,7 +78,7 @@ impl ClusterSize {
         (self.partitions > self.brokers).then(|| largest(PartitionNeed::ALL, |need| self.partitions_for(need)))
     }
 
-    /// Whether one broker with one copy would carry the load.
+    /// Whether one broker with replication factor 1 would carry the load.
     pub fn is_one_broker_enough(&self) -> bool {
         let alone = SizingInputs {
             copies: 1.0,
@@ -87,7 +88,7 @@ impl ClusterSize {
     }
 }
 
-/// The first of those with the largest value.
+/// Returns the item with the largest `value`, or the first of them in a tie.
 fn largest<T: Copy, const N: usize>(all: [T; N], value: impl Fn(T) -> f64) -> T {
     all.into_iter()
         .fold(all[0], |most, one| if value(one) > value(most) { one } else { most })

@@ -1,6 +1,6 @@
 //! The documents that the calculator's metrics and formulas come from.
 
-/// A public document.
+/// A published document from which the sizing calculator takes a formula or a default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SizingSource {
     /// The document's author or publisher.
@@ -10,12 +10,12 @@ pub struct SizingSource {
 }
 
 impl SizingSource {
-    /// The formulas for network and CPU, 20 MB/s for a vCPU, and an average use of 50 %.
+    /// The source of the formulas for network and CPU, of 20 MB/s per vCPU, and of an average utilization of 50 %.
     pub const GOOGLE: Self = Self {
         name: "Google Cloud",
         url: "https://cloud.google.com/managed-service-for-apache-kafka/docs/plan-cluster-size",
     };
-    /// The formulas for partitions.
+    /// The source of the formulas for the number of partitions.
     pub const RAO: Self = Self {
         name: "Jun Rao, Confluent",
         url: "https://www.confluent.io/blog/how-choose-number-topics-partitions-kafka-cluster/",

@@ -1,4 +1,4 @@
-//! The same calculation with numbers for mental arithmetic.
+//! The sizing calculation with rounded numbers, for mental arithmetic at a whiteboard.
 
 use super::inputs::SizingInputs;
 use super::load::{ClusterLoad, DAY_S, PartitionNeed};
@@ -10,12 +10,12 @@ use serde::Serialize;
 
 const ROUGH_DAY_S: f64 = 100_000.0;
 
-/// A line on the whiteboard.
+/// One step of the rough sizing calculation, as presented at a whiteboard.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct WhiteboardStep {
-    /// The calculation.
+    /// The calculation to write on the whiteboard.
     pub write: String,
-    /// The sentences that go with it.
+    /// The sentences to say while writing.
     pub say: String,
 }
 
@@ -25,7 +25,8 @@ impl WhiteboardStep {
         The numbers are rounded, so they can differ from the exact ones above.";
 }
 
-/// One digit if that is within 5 %, else two. The errors multiply, so 3 650 days must not become 4 000.
+/// Rounds to one significant digit if that is within 5 %, else to two. The errors multiply, so 3 650 days must not
+/// become 4 000.
 fn rough(value: f64) -> f64 {
     let short = round_to_digits(value, 1);
     if (short - value).abs() <= value / 20.0 {
@@ -36,7 +37,8 @@ fn rough(value: f64) -> f64 {
 }
 
 impl ClusterSize {
-    /// The size from rough inputs, with two digits in each result and a day of 100 000 seconds.
+    /// Recalculates the size from rounded inputs, with two significant digits in each result and a day of 100 000
+    /// seconds.
     pub(super) fn rough(&self) -> Self {
         let exact = self.inputs;
         let inputs = SizingInputs {
@@ -52,7 +54,7 @@ impl ClusterSize {
         )
     }
 
-    /// What to write and say, in an interview or a meeting.
+    /// Returns the rough sizing calculation as steps to write and say in an interview or a meeting.
     pub fn whiteboard(&self) -> Vec<WhiteboardStep> {
         let rough = self.rough();
         let steps = rough.load_steps().into_iter().chain(rough.count_steps(self));

@@ -6,15 +6,15 @@ use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::Setting;
 use partitura_run::trial::Script;
 
-/// Sets those of the settings that `is_played` names, as near as the simulator allows.
+/// Applies the pasted settings that `is_played` accepts to `script`, as closely as the simulator allows.
 pub(crate) fn set_all(script: &mut Script, settings: &Settings, is_played: impl Fn(&str) -> bool) {
     for (name, kept) in settings.iter().filter(|(name, _)| is_played(name)) {
         script.set_named(name, playable(name, &kept.value));
     }
 }
 
-/// Sets all settings of a producer. The simulated one is the Java client, which refuses some that librdkafka takes. So
-/// their partners are made to fit.
+/// Applies all pasted settings of a producer. The simulator uses the Java client, which refuses some combinations that
+/// librdkafka accepts, so related settings are adjusted to fit.
 pub(crate) fn set_producer(script: &mut Script, settings: &Settings) {
     set_all(script, settings, |_| true);
     let number = |setting: &Setting| {

@@ -1,4 +1,5 @@
-//! One topic of a cluster as a run of the simulator. The first seconds of the run bring it into the state of the paste.
+//! Recreates one topic of a pasted cluster in the simulator. The first seconds of the run bring it into the pasted
+//! state.
 
 mod clients;
 mod present;
@@ -17,43 +18,44 @@ use partitura_run::trial::Script;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
-/// From this millisecond on, the run is in the state of the paste.
+/// The simulated time from which the run is in the pasted state.
 pub(crate) const READY_MS: u64 = 12_000;
-/// The consumers start then, and the producers a second later.
+/// The simulated time at which the consumers start. The producers start a second later.
 const CLIENTS_MS: u64 = 5_000;
-/// Actions that are left for what a run is about.
+/// The number of actions reserved for the scenario under test, out of the limit for a run.
 const SPARE_ACTIONS: usize = 80;
 
-/// A topic, or a part of it, with its brokers.
+/// A pasted topic, or some of its partitions, recreated in the simulator with its brokers.
 #[derive(Debug, Clone)]
 pub(crate) struct Stage {
     /// The name of the topic in the run.
     pub(crate) topic: String,
-    /// The partitions that are played. The place of each is its number in the run.
+    /// The simulated partitions. The index in this list is the partition number in the run.
     pub(crate) partitions: Vec<PartitionNow>,
     /// The brokers of the run, ascending.
     pub(crate) brokers: Vec<NodeNumber>,
     /// The brokers of the run that are down.
     pub(crate) down: Vec<NodeNumber>,
-    /// The run up to [`READY_MS`], with a few records and with clients that have Kafka's defaults.
+    /// The script up to [`READY_MS`], with light traffic and clients that have Kafka's defaults.
     pub(crate) script: Script,
-    /// The brokers whose controller is a process of its own in the run, in the order of the controllers.
+    /// The brokers that are also controllers in the real cluster, but whose controller is a separate process in the
+    /// run, in controller order.
     beside_controllers: Vec<NodeNumber>,
 }
 
-/// What a run must have.
+/// The partitions and controllers that a `Stage` should include.
 pub(crate) struct Cast<'c> {
-    /// The partitions, the most important first, each with further brokers that it needs.
+    /// The partitions, the most important first, each with any extra brokers that it needs.
     pub(crate) partitions: Vec<(&'c PartitionNow, &'c [NodeNumber])>,
-    /// The controllers. Without them the run has one, which nothing harms.
+    /// The controller quorum. With `None`, the run has a single controller that no fault affects.
     pub(crate) quorum: Option<&'c Quorum>,
 }
 
 impl Stage {
-    /// Takes as many of the partitions as a run can have.
+    /// Recreates `topic` with as many partitions of `cast` as fit into a run.
     ///
     /// # Errors
-    /// A sentence if it can have none.
+    /// A message for the user if no partition fits, or there are too many controllers.
     pub(crate) fn new(state: &ClusterState, topic: &TopicState, cast: &Cast) -> Result<Self, String> {
         let (mut partitions, mut brokers, mut actions) = (Vec::new(), BTreeSet::new(), SPARE_ACTIONS);
         let most_brokers = usize::from(Limits::MAX_BROKERS);
@@ -166,13 +168,14 @@ impl Stage {
         }
     }
 
-    /// The action that `kafka-configs --alter` is for the topic.
+    /// Returns the action that sets a config of the topic, as `kafka-configs --alter` does.
     pub(crate) fn alter(&self, name: &str, value: impl std::fmt::Display) -> String {
         format!("alter-configs:topics/{}:{name}={value}", self.topic)
     }
 }
 
-/// The name of a topic in a run. The simulated cluster has internal topics of its own.
+/// Returns the name of a topic in a run. A leading `__` becomes `x_`, because the simulated cluster has its own
+/// internal topics.
 pub(crate) fn playable_name(topic: &str) -> String {
     topic
         .strip_prefix("__")
@@ -185,9 +188,10 @@ pub(crate) fn start_clients(script: &mut Script) {
     script.set(Setting::START_PRODUCERS_MS, CLIENTS_MS + 1_000);
 }
 
-/// Puts the partitions of a run on these brokers, with the first of each as its leader.
+/// Sets the replica assignment of a run. `replicas` lists the brokers of each partition, leader first.
 pub(crate) fn place(script: &mut Script, replicas: &[Vec<NodeNumber>]) {
-    // Kafka creates no topic with unequal numbers of copies. So the others come by a reassignment.
+    // Kafka creates no topic whose partitions differ in replica count, so the extra replicas are added by a
+    // reassignment.
     let fewest = replicas.iter().map(Vec::len).min().unwrap_or(1);
     script.set(Setting::REPLICATION_FACTOR, fewest);
     script.set(
@@ -199,7 +203,8 @@ pub(crate) fn place(script: &mut Script, replicas: &[Vec<NodeNumber>]) {
     }
 }
 
-/// No partition of a run has more copies than this, so a higher minimum would change nothing.
+/// Returns the topic's `min.insync.replicas`, capped at the simulator's broker limit. No partition has more replicas,
+/// so a higher value would change nothing.
 fn playable_minimum(topic: &TopicState) -> usize {
     topic.minimum().clamp(1, Limits::MAX_BROKERS.into())
 }

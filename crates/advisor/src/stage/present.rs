@@ -1,4 +1,4 @@
-//! Brings a run into the state of the paste: the copies that are out of sync, and the brokers that are down.
+//! Brings a run into the pasted state: the replicas that are out of sync, and the brokers that are down.
 
 use super::{READY_MS, Stage, playable_minimum};
 use crate::cluster::NodeNumber;
@@ -8,12 +8,13 @@ use partitura_run::trial::{Reading, Script};
 use tiny_sort::stable::sort_by_key;
 
 const FALL_BEHIND_MS: u64 = 8_100;
-/// A leader changes its ISR by one request at a time.
+/// The time between consecutive actions, because a leader changes its ISR with one request at a time.
 const TURN_MS: u64 = 40;
-/// How long stopped brokers need to start, and copies to catch up.
+/// The time that stopped brokers need to start, and replicas to catch up.
 const REPAIR_MS: u64 = 5_000;
 
-/// The broker that leads in the run before any is stopped. Of an offline partition, it is the last one that could.
+/// Returns the broker that leads the partition in the run before any broker is stopped. For an offline partition, that
+/// is the last replica that could lead.
 fn first_leader(partition: &PartitionNow) -> NodeNumber {
     let last = partition
         .isr
@@ -38,12 +39,13 @@ pub(super) fn out_of_sync(partition: &PartitionNow) -> impl DoubleEndedIterator<
     partition.replicas.iter().copied().filter(is_behind)
 }
 
-/// Whether a run can get there. A partition can be offline on a broker that runs, for example after a disk has failed.
+/// Whether a run can reproduce the state of `partition`. That fails if, for example, the partition is offline on a
+/// running broker after a disk failure.
 pub(crate) fn can_be_reached(state: &ClusterState, topic: &TopicState, partition: &PartitionNow) -> bool {
     let is_down = |id: &NodeNumber| state.brokers.is_down(*id);
     match partition.leader {
         Some(_) => !partition.isr.iter().any(is_down),
-        // A run would hold the unclean election that the real controller has yet to hold.
+        // The simulation would hold the unclean election that the real controller has not held yet.
         None if topic.is_unclean => partition.replicas.iter().all(is_down),
         None => is_down(&first_leader(partition)) && partition.elr.iter().all(is_down),
     }
@@ -52,8 +54,8 @@ pub(crate) fn can_be_reached(state: &ClusterState, topic: &TopicState, partition
 impl Stage {
     pub(super) fn reach_present(&mut self, state: &ClusterState, topic: &TopicState) {
         let mut script = std::mem::take(&mut self.script);
-        // A copy that leaves a small ISR becomes eligible, and a new minimum makes the controller forget that
-        // (KIP-966). So the copies that are eligible in the paste leave last.
+        // A replica that leaves a small ISR joins the ELR, and a change of `min.insync.replicas` clears the ELR
+        // (KIP-966). So the replicas in the pasted ELR leave last.
         self.fall_behind(&mut script, FALL_BEHIND_MS, false);
         if self.partitions.iter().any(|partition| !partition.is_healthy()) && topic.minimum() > 1 {
             script.act(
@@ -89,10 +91,10 @@ impl Stage {
         }
     }
 
-    /// Checks that a run had the leaders and the ISRs of the paste at [`READY_MS`].
+    /// Checks that a run had the pasted leaders and ISRs at [`READY_MS`].
     ///
     /// # Errors
-    /// A sentence that names the first partition that differs.
+    /// A message that names the first partition that differs.
     pub(crate) fn check_present(&self, reading: &Reading) -> Result<(), String> {
         let is_reached = |(number, wanted): &(usize, &PartitionNow)| {
             reading.partitions.get(*number).is_some_and(|played| {
@@ -116,7 +118,8 @@ impl Stage {
         }
     }
 
-    /// Starts the brokers that are down, and lets all copies catch up. Returns when that is over.
+    /// Adds actions at `at_ms` that start the stopped brokers and let all replicas catch up. Returns the time in
+    /// milliseconds by which that is done.
     pub(crate) fn repair(&self, script: &mut Script, at_ms: u64) -> u64 {
         debug_assert!(at_ms >= READY_MS);
         if self.down.is_empty() && self.partitions.iter().all(PartitionNow::is_healthy) {

@@ -7,28 +7,28 @@ use partitura_engine::setup::{Limits, Setting};
 use partitura_format::joined;
 use partitura_run::trial::Script;
 
-/// The most records per second of a run. A browser plays a minute of this in about a second.
+/// The maximum simulated rate, in records per second. A browser plays a minute of this in about a second.
 const MAX_RATE: f64 = 300.0;
-/// Records per second where the real rate is not known.
+/// The rate in records per second to use if the real rate is not known.
 const SOME_RATE: f64 = 100.0;
-/// The most records of a lag. A browser plays them in about a second.
+/// The maximum simulated lag, in records. A browser plays that many in about a second.
 const MAX_LAG: f64 = 150_000.0;
-/// The producers write the lag during two seconds from this millisecond on.
+/// The simulated time at which the producers start to build up the lag, which takes two seconds.
 const FILL_MS: u64 = CLIENTS_MS + 1_000;
 
-/// The records of a run. A busy topic is played `factor` times slower, with longer work on each record. So its
-/// consumers are as busy as the real ones.
+/// The load of a real consumer group, scaled for a run. A busy topic gets `factor` times fewer records, each taking
+/// that much longer to process, so the consumers are as busy as the real ones.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Traffic {
-    /// How many real records one of the run stands for, at least 1.
+    /// The number of real records that one simulated record represents, at least 1.
     pub(crate) factor: f64,
-    /// The real records per second of the partitions of the run.
+    /// The real records per second, summed over the simulated partitions.
     pub(crate) total: f64,
     /// The records per second of the run.
     pub(crate) rate: u32,
-    /// The share of each partition of the run, in millionths.
+    /// Each simulated partition's share of the records, in millionths.
     pub(crate) weights: Vec<u64>,
-    /// The consumers of the run.
+    /// The number of simulated consumers.
     pub(crate) consumers: u32,
     /// The real lag of each partition of the run.
     lags: Vec<u64>,
@@ -38,8 +38,8 @@ pub(crate) struct Traffic {
 }
 
 impl Traffic {
-    /// `partitions` has the real index of each partition of the run. `threads` is the number of consumers in one
-    /// instance of the application, if that is known.
+    /// Derives the traffic from a group's `load`, or uses defaults without one. `partitions` has the real number of
+    /// each simulated partition. `threads` is the number of consumers in one instance of the application, if known.
     pub(crate) fn new(partitions: &[u32], load: Option<&GroupLoad>, threads: Option<u32>) -> Self {
         let rates = load.and_then(|load| load.rates.as_ref());
         let indexes = partitions.iter().copied();
@@ -80,7 +80,8 @@ impl Traffic {
         }
     }
 
-    /// Sets the rates and the consumers. Call it after the settings of the consumer, because it scales some of them.
+    /// Writes the rates and the consumers to `script`. Call this after applying the consumer's settings, because it
+    /// scales some of them.
     pub(crate) fn set(&self, script: &mut Script) {
         script.set(Setting::GROUP_ID, &self.group);
         script.set(Setting::CONSUMERS, self.consumers);
@@ -101,7 +102,7 @@ impl Traffic {
         }
     }
 
-    /// Sets the time that a consumer needs for a real record.
+    /// Sets the processing time per simulated record from `real_ms`, the time per real record.
     pub(crate) fn set_work(&self, script: &mut Script, real_ms: f64) {
         script.set(
             Setting::PROCESSING_MS,
@@ -130,7 +131,7 @@ impl Traffic {
         script.act(FILL_MS + 2_000, format!("rate:{}", self.rate));
     }
 
-    /// The real lag of the run's partitions that does not fit into it.
+    /// Returns how many real records of lag on the simulated partitions exceed what a run can hold.
     pub(crate) fn lag_left_out(&self) -> f64 {
         let lag: f64 = self.lags.iter().map(|lag| *lag as f64).sum();
         (lag - MAX_LAG * self.factor).max(0.0)
@@ -143,12 +144,12 @@ impl Traffic {
     }
 }
 
-/// A share as the weight of a key. No key is left without records.
+/// Converts a fraction to a key weight in millionths. The weight is at least 1, so that every key gets records.
 pub(crate) fn millionths(share: f64) -> u64 {
     ((1e6 * share).round() as u64).max(1)
 }
 
-/// One made-up key for each partition, in their order, by the Java client's hash.
+/// Generates one key for each partition, in partition order, such that the Java client's hash sends it there.
 pub(crate) fn keys_for(partitions: usize) -> Vec<String> {
     let mut keys = vec![String::new(); partitions];
     let mut missing = partitions;

@@ -5,51 +5,52 @@ use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
-/// The most brokers that are made up for a file that states only their number.
+/// The maximum number of brokers to generate for a file that states only their number.
 const MAX_MADE_UP: u32 = 1_000;
 
-/// The brokers of a cluster.
+/// The brokers of a pasted cluster: their ids and racks, which are down, and the controller quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BrokerStates {
     /// The brokers' ids, ascending. There is at least one.
     pub ids: Vec<NodeNumber>,
-    /// The brokers' number, if the texts show it.
+    /// The number of brokers, if the pasted texts show it.
     pub count: Option<u32>,
-    /// Whether all ids come from the texts.
+    /// Whether all ids come from the pasted texts, so that none is generated.
     pub knows_ids: bool,
     /// The brokers that are taken to be down: a text says so, or they are in no ISR.
     pub down: Vec<NodeNumber>,
-    /// Whether the texts show which brokers are down. They do not if no partition has a leader.
+    /// Whether the pasted texts show which brokers are down. Partitions alone cannot show it if none has a leader.
     pub knows_down: bool,
-    /// Whether they are only taken to be down, because they are in sync nowhere.
+    /// Whether some broker in `down` is only assumed to be down, because it is in no ISR.
     pub is_down_inferred: bool,
-    /// The brokers that one text calls down, and another has in an ISR. They are taken to run.
+    /// The brokers that one text reports as down and another lists in an ISR. They are assumed to be running.
     pub disputed: Vec<NodeNumber>,
     /// The rack of each broker that has one.
     pub racks: BTreeMap<NodeNumber, String>,
     /// The controllers, if they are known.
     pub quorum: Option<Quorum>,
-    /// Whether a file declares other brokers than those of the partitions. The partitions count then.
+    /// Whether a file declares different brokers from those that host the partitions. The partitions then take
+    /// precedence.
     pub has_other_declared: bool,
 }
 
 /// The voters of a KRaft quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Quorum {
-    /// The voters' number.
+    /// The number of voters.
     pub size: u32,
-    /// The brokers in whose process one of them runs, ascending.
+    /// The ids of the brokers that are also voters (combined mode), ascending.
     pub combined: Vec<NodeNumber>,
-    /// The ids of the others, as far as they are known.
+    /// The ids of the dedicated controllers, as far as they are known.
     pub separate: Vec<NodeNumber>,
     /// The controllers that do not answer, ascending.
     pub silent: Vec<NodeNumber>,
 }
 
-/// What the partitions say about a broker. The greatest counts.
+/// The evidence that a partition gives about whether a broker is running. A later variant takes precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Evidence {
-    /// The broker has a copy, and nothing else is known.
+    /// The broker has a replica, and nothing else is known.
     Copy,
     OutOfSync,
     Runs,
@@ -142,8 +143,8 @@ impl BrokerStates {
         self.down.binary_search(&broker).is_ok()
     }
 
-    /// Whether more than half of the controllers run after these brokers have failed (KIP-595). Controllers that are
-    /// not known are taken to run.
+    /// Whether a majority of the controllers still runs after the brokers in `failed` go down (KIP-595). True if the
+    /// quorum is not known.
     pub fn has_controller_without(&self, failed: &[NodeNumber]) -> bool {
         self.quorum.as_ref().is_none_or(|quorum| {
             let running = quorum.combined.iter().filter(|id| !quorum.silent.contains(id));
@@ -152,7 +153,7 @@ impl BrokerStates {
         })
     }
 
-    /// Ids for this many new brokers. No broker and no controller has them.
+    /// Returns `count` ids for new brokers, which no broker or controller uses yet.
     pub(crate) fn free_ids(&self, count: usize) -> Vec<NodeNumber> {
         let controllers = self.quorum.iter().flat_map(|quorum| &quorum.separate);
         let is_free = |id: &NodeNumber| !self.ids.contains(id) && controllers.clone().all(|other| other != id);
@@ -167,7 +168,7 @@ fn evidence_by_broker(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
         for replica in &partition.replicas {
             let evidence = match (partition.leader, &partition.isr) {
                 (Leader::Broker(leader), _) if leader == *replica => Evidence::Runs,
-                // A new copy is not in sync yet. That says nothing about its broker.
+                // A replica that is being added is not in sync yet, which says nothing about its broker.
                 _ if partition.adding.contains(replica) => Evidence::Copy,
                 (Leader::None, _) => Evidence::OutOfSync,
                 (_, Some(isr)) if isr.contains(replica) => Evidence::Runs,

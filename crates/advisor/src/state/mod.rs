@@ -1,4 +1,5 @@
-//! The cluster as all answers take it. What the texts leave open is filled in here, once, and marked as such.
+//! The cluster state on which all of the advisor's analysis is based. Gaps in the pasted texts are filled in once,
+//! here, and marked as assumptions.
 
 mod brokers;
 mod placement;
@@ -15,19 +16,20 @@ use tiny_sort::stable::sort_by_key;
 /// The topic in which Kafka keeps the committed offsets of all groups.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
-/// Brokers and topics, with a place for each copy.
+/// The brokers and topics of a pasted cluster, with every replica assigned to a broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClusterState {
     /// The brokers and controllers.
     pub brokers: BrokerStates,
-    /// The topics by name. Kafka's own come last.
+    /// The topics, sorted by name, with internal topics last.
     pub topics: Vec<TopicState>,
     /// The version of the brokers, if a text shows it.
     pub version: Option<KafkaVersion>,
 }
 
 impl ClusterState {
-    /// Fills in what is known. Topics that are only declared get a placement by Kafka's own rule.
+    /// Builds the state from the pasted cluster. Topics that are only declared get their replicas assigned by Kafka's
+    /// own algorithm.
     pub fn from_cluster(cluster: &Cluster) -> Self {
         let brokers = BrokerStates::from_cluster(cluster);
         let mut topics = placement::topics(cluster, &brokers);
@@ -39,8 +41,8 @@ impl ClusterState {
         }
     }
 
-    /// Three healthy brokers, and a sound topic of three partitions. Settings of clients and brokers are played on it,
-    /// so that no fault of a topic hides their harm.
+    /// Returns three healthy brokers with a well-configured topic of three partitions. Client and broker settings are
+    /// tested on it, so that no fault of a topic hides their harm.
     pub(crate) fn example() -> Self {
         let partition = |index: u32| PartitionNow::healthy(index, (0..3).map(|turn| (index + turn) % 3 + 1).collect());
         let topic = TopicState {
@@ -67,7 +69,7 @@ impl ClusterState {
         self.topics.iter().find(|topic| topic.name == name)
     }
 
-    /// The topics whose number of copies is known. Only these are counted and played.
+    /// Returns the topics whose replication factor is known. Only these are analysed and simulated.
     pub fn placed_topics(&self) -> impl Iterator<Item = &TopicState> {
         self.topics.iter().filter(|topic| topic.replication_factor.is_some())
     }

@@ -1,4 +1,4 @@
-//! Gives each topic its settings and a place for each copy.
+//! Resolves the settings of each topic, and assigns replicas to brokers where the paste does not.
 
 use super::{BrokerStates, PartitionNow, TopicOrigin, TopicState};
 use crate::cluster::{Cluster, KafkaVersion, Notation, Topic};
@@ -7,8 +7,8 @@ use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::setup::Setting;
 
-/// The most copies that are placed for one topic, and for all. Of a larger topic, only the first partitions are
-/// counted.
+/// The maximum number of replicas to assign for one topic, over all its partitions. A larger topic gets only its first
+/// partitions.
 const MAX_REPLICATION_FACTOR: u32 = 30_000;
 const MAX_REPLICAS_IN_ALL: u32 = 600_000;
 const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
@@ -24,8 +24,8 @@ pub(super) fn topics(cluster: &Cluster, brokers: &BrokerStates) -> Vec<TopicStat
     cluster.topics.values().map(|topic| placer.topic(topic)).collect()
 }
 
-/// A topic with the brokers' defaults. If no topic is created by itself and the brokers have no default for its copies,
-/// a person chooses them. Then it has as many as a person would.
+/// Returns a placeholder topic with the brokers' defaults. If auto-creation is off and `default.replication.factor` is
+/// unset, it gets the factor that an operator would choose: 3, or the number of brokers if fewer.
 fn stand_in(cluster: &Cluster, brokers: &BrokerStates) -> Topic {
     let settings = &cluster.brokers.settings;
     let is_by_hand = settings.value(Setting::AUTO_CREATE_TOPICS_ENABLE) == Some("false")
@@ -36,7 +36,7 @@ fn stand_in(cluster: &Cluster, brokers: &BrokerStates) -> Topic {
     }
 }
 
-/// The number of copies that most partitions have. Of two such numbers, the larger.
+/// Returns the most common replica count of the partitions, or the larger one in a tie.
 fn usual_replication_factor(partitions: &[PartitionNow]) -> Option<u32> {
     let mut counts: Vec<usize> = Vec::new();
     partitions
@@ -75,12 +75,13 @@ impl<'c> Placer<'c> {
     fn topic(&mut self, topic: &Topic) -> TopicState {
         let brokers = &self.cluster.brokers;
         let is_described = !topic.partitions.is_empty();
-        // A file that declares the brokers has all their settings. For a topic that exists, it lacks the topic's own.
+        // A file that declares the brokers has all their settings, but not the overrides of an existing topic.
         let has_defaults = brokers.is_declared && !is_described;
         let value = |name| topic.settings.get(name).or_else(|| brokers.settings.get(name));
         let number = |name| value(name).map(|kept| kept.value.parse().unwrap_or(u32::MAX));
         let or_default = |name, is_known: bool| number(name).or(is_known.then_some(1));
-        // A describe prints an inherited minimum, too. Only old tools, which asked ZooKeeper, did not.
+        // `--describe` also prints an inherited `min.insync.replicas`. Only old tools, which queried ZooKeeper, did
+        // not.
         let lacks_minimum = topic.has_all_settings
             && topic.settings.get(MINIMUM).is_none()
             && brokers.version != Some(KafkaVersion::Before37);
@@ -108,13 +109,14 @@ impl<'c> Placer<'c> {
                 .iter()
                 .map(|partition| PartitionNow::from_partition(partition, is_down));
             state.partitions = now.collect();
-            // A describe states the copies of the first partition, which may be the odd one.
+            // `--describe` reports the replica count of the first partition, which may be an outlier.
             let stated = state.replication_factor.filter(|_| !state.is_whole());
             state.replication_factor = stated.or_else(|| usual_replication_factor(&state.partitions));
             return state;
         }
         state.origin = TopicOrigin::Declared;
-        // Beside described topics, one without partitions is known only from its settings, and exists with any copies.
+        // If other topics are described, one without partitions is known only from its settings, and may have any
+        // replication factor.
         if self.cluster.topics.values().all(|other| other.partitions.is_empty()) {
             state.partition_count = state
                 .partition_count

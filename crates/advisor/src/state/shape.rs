@@ -6,8 +6,8 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::wire::PartitionState;
 use std::sync::Arc;
 
-/// A partition without the ids of its brokers: each replica is known by its place in the list. A real cluster has more
-/// brokers than the engine, and thousands of partitions have the same few shapes.
+/// A partition with each broker id replaced by its index in the replica list. A real cluster has more brokers than the
+/// engine allows, and thousands of partitions share the same few shapes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PartitionShape {
     replicas: u8,
@@ -17,15 +17,15 @@ pub(crate) struct PartitionShape {
     adding: ReplicaSet,
 }
 
-/// Some replicas of a partition: one bit for each place.
+/// A subset of a partition's replicas, with one bit for each index in the replica list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ReplicaSet(u64);
 
-/// Replicas beyond these are left out. No real partition has as many.
+/// The capacity of a `ReplicaSet`. Further replicas are ignored, but no real partition has that many.
 const MAX_REPLICAS: usize = u64::BITS as usize;
 
 impl ReplicaSet {
-    /// The replicas that are on these brokers.
+    /// Returns the set of the replicas of `partition` that are on `brokers`.
     pub(crate) fn new(partition: &PartitionNow, brokers: &[NodeNumber]) -> Self {
         let place = |broker| partition.replicas.iter().position(|replica| replica == broker);
         let places = brokers.iter().filter_map(place).filter(|place| *place < MAX_REPLICAS);
@@ -58,7 +58,8 @@ impl PartitionShape {
         }
     }
 
-    /// The state that a controller would have. The id of a broker is its place among the replicas.
+    /// Converts the shape to the partition state that a controller would hold. Each broker id is an index in the
+    /// replica list.
     pub(crate) fn state(self) -> PartitionState {
         let list = |set: ReplicaSet| set.iter().collect::<Arc<[BrokerId]>>();
         let replicas = (0..self.replicas).map(BrokerId).collect();

@@ -5,39 +5,39 @@ use crate::cluster::{KafkaVersion, Leader, NodeNumber, Partition};
 use partitura_engine::wire::effective_min_isr;
 use std::borrow::Cow;
 
-/// A topic.
+/// A topic of a pasted cluster, with its partitions and the settings that the advisor checks.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct TopicState {
-    /// The topic's name.
     pub name: String,
-    /// Where its placement comes from.
+    /// The source of the topic's replica assignment.
     pub origin: TopicOrigin,
     /// The topic's partitions by their index, at least one. A filtered output gives only some.
     pub partitions: Vec<PartitionNow>,
-    /// The number of all its partitions, if that is known.
+    /// The total number of partitions, if known.
     pub partition_count: Option<u32>,
-    /// The topic's replication factor, if that is known. Single partitions can have another number of copies.
+    /// The topic's replication factor, if known. Individual partitions can have a different number of replicas.
     pub replication_factor: Option<u32>,
     /// The topic's `min.insync.replicas`, own or inherited, if that is known.
     pub min_isr: Option<u32>,
-    /// Whether it has `unclean.leader.election.enable=true`.
+    /// Whether the topic has `unclean.leader.election.enable=true`.
     pub is_unclean: bool,
     /// The topic's `retention.ms`, if that is known and deletes records.
     pub retention_ms: Option<u64>,
     /// The topic's `retention.bytes`, if that is known and deletes records.
     pub retention_bytes: Option<u64>,
-    /// Whether a text says which copies are in sync. Otherwise all are taken to be.
+    /// Whether the paste shows the ISRs. Otherwise the replicas on running brokers are assumed to be in sync.
     pub knows_isr: bool,
 }
 
-/// Where the placement of a topic comes from.
+/// The source of a topic's replica assignment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TopicOrigin {
-    /// A tool has printed it.
+    /// The assignment comes from a tool's output.
     Described,
-    /// A file names the topic, and the placement is made up.
+    /// A file names the topic, and the assignment is generated.
     Declared,
-    /// No text names a topic. This one stands for any that is created with the brokers' defaults.
+    /// The paste names no topic, so this placeholder represents any topic created with the brokers' defaults.
     StandIn,
 }
 
@@ -50,9 +50,9 @@ pub struct PartitionNow {
     pub leader: Option<NodeNumber>,
     /// The partition's replicas in the order of the assignment, with those that a reassignment adds.
     pub replicas: Vec<NodeNumber>,
-    /// The replicas that are in sync. Of an offline partition, older brokers keep the last one.
+    /// The in-sync replicas. For an offline partition, older brokers keep the last member.
     pub isr: Vec<NodeNumber>,
-    /// The replicas that may lead although they are not in sync (KIP-966).
+    /// The eligible leader replicas, which may become leader although they are not in the ISR (KIP-966).
     pub elr: Vec<NodeNumber>,
     /// The replicas that a reassignment adds.
     pub adding: Vec<NodeNumber>,
@@ -68,7 +68,7 @@ impl TopicState {
         self.min_isr.unwrap_or(1) as usize
     }
 
-    /// How many copies of a partition must be in sync for a write with `acks=all`.
+    /// Returns how many replicas of `partition` must be in sync for a write with `acks=all`.
     pub fn needed(&self, partition: &PartitionNow, version: Option<KafkaVersion>) -> usize {
         match version {
             Some(KafkaVersion::Before37) => self.minimum(),
@@ -76,18 +76,18 @@ impl TopicState {
         }
     }
 
-    /// Whether all its partitions are known.
+    /// Whether all partitions of the topic are known.
     pub fn is_whole(&self) -> bool {
         let highest = self.partitions.last().map_or(0, |last| last.index as usize);
         self.partitions.len() >= self.partition_count.map_or(highest + 1, |count| count as usize)
     }
 
-    /// The copies of the partition that has the fewest.
+    /// Returns the lowest replica count among the topic's partitions.
     pub fn fewest_replicas(&self) -> usize {
         self.partitions.iter().map(PartitionNow::copies).min().unwrap_or(0)
     }
 
-    /// The topic as its reassignments will leave it. Rules and cures are about that state.
+    /// Returns the topic as it will be once its reassignments complete. Rules and remedies apply to that state.
     pub(crate) fn settled(&self, brokers: &BrokerStates) -> Cow<'_, Self> {
         let mut topic = Cow::Borrowed(self);
         for (index, partition) in self.partitions.iter().enumerate() {
@@ -113,8 +113,8 @@ impl PartitionNow {
         }
     }
 
-    /// What the text leaves open is taken to be well: each copy on a broker that runs is in sync, and the first one
-    /// leads.
+    /// Converts a pasted partition, assuming the best for missing data: each replica on a running broker is in sync,
+    /// and the first of them leads.
     pub(super) fn from_partition(partition: &Partition, is_down: impl Fn(NodeNumber) -> bool) -> Self {
         let replicas = partition.replicas.iter().copied();
         let leads = |replica: NodeNumber| partition.leader == Leader::Broker(replica);
@@ -140,7 +140,8 @@ impl PartitionNow {
         }
     }
 
-    /// The partition at the end of its reassignment. `None` if it has none, or if no copy could lead then.
+    /// Returns the partition as it will be after its reassignment. `None` if there is no reassignment, or no replica
+    /// could lead afterwards.
     fn settled(&self, brokers: &BrokerStates) -> Option<Self> {
         let leader = self.leader.filter(|_| self.is_moving)?;
         let (mut replicas, mut elr) = (self.replicas.clone(), self.elr.clone());
@@ -156,12 +157,12 @@ impl PartitionNow {
         })
     }
 
-    /// The number of its copies. One that a reassignment adds is none yet.
+    /// Returns the number of replicas, without those that a reassignment is still adding.
     pub fn copies(&self) -> usize {
         self.replicas.len().saturating_sub(self.adding.len())
     }
 
-    /// Whether it has a leader, and all its replicas are in sync.
+    /// Whether the partition has a leader and all its replicas are in sync.
     pub fn is_healthy(&self) -> bool {
         self.leader.is_some() && self.isr.len() >= self.replicas.len()
     }

@@ -1,4 +1,5 @@
-//! What Spring, Micronaut, Quarkus and .NET have in common: documents that count for some profiles, and placeholders.
+//! Handles what the configuration files of Spring, Micronaut, Quarkus and .NET have in common: profile-specific
+//! documents, and placeholders.
 
 use super::client_facts::ClientFacts;
 use super::key_path::{KeyPath, is_plain_name, relaxed};
@@ -10,17 +11,18 @@ use crate::cluster::client_file::FilePart;
 use crate::cluster::profile::{DEFAULT_PROFILE, ProfileExpression};
 use std::collections::BTreeMap;
 
-/// Each document can change the placeholders of each other one, so their number has a limit.
+/// The maximum number of documents read from one file. A limit is needed because each document can affect the
+/// placeholders of every other.
 const MAX_DOCUMENTS: usize = 32;
 
-/// Keys that count for the same profiles.
+/// The keys of a configuration file that apply to the same profiles.
 pub(super) struct ProfileDocument {
-    /// The document counts if all of these hold.
+    /// The profile conditions that must all hold for the document to apply.
     pub conditions: Vec<ProfileExpression>,
     pub pairs: Vec<Pair>,
 }
 
-/// The documents of one file of an application.
+/// An application's configuration file, split into its profile documents.
 pub(super) struct ApplicationFile {
     documents: Vec<ProfileDocument>,
     /// For each document, its pairs by their relaxed keys.
@@ -61,10 +63,10 @@ impl ApplicationFile {
         self.documents.iter().flat_map(|document| &document.pairs)
     }
 
-    /// Replaces placeholders with the values of the documents that count whenever these conditions hold.
+    /// Returns `pair` with its placeholders resolved, using the documents that apply whenever `conditions` hold.
     pub(super) fn resolve(&self, pair: &Pair, conditions: &[ProfileExpression]) -> Pair {
         placeholder::resolve(pair, |name| {
-            // Only a name in small letters finds other spellings. `${A_B}` is a variable, and not the key `a.b`.
+            // Only a lower-case name matches other spellings. `${A_B}` is an environment variable, not the key `a.b`.
             let is_canonical = !name.contains(|letter: char| letter.is_ascii_uppercase() || letter == '_');
             let is_meant = |found: &&Pair| is_canonical || found.key == name;
             let name = relaxed(name);
@@ -77,7 +79,7 @@ impl ApplicationFile {
         })
     }
 
-    /// Begins the facts of this file. `name_key` is the key that names the application.
+    /// Starts collecting this file's client settings. `name_key` is the key that holds the application's name.
     pub(super) fn begin<'r>(&self, name_key: &str, syntax: Syntax, reading: &'r mut Reading) -> ClientFacts<'r> {
         let mut facts = ClientFacts::new(syntax, reading);
         let name = self.pairs().find(|pair| KeyPath::new(&pair.key).is(name_key));
@@ -94,8 +96,8 @@ impl ApplicationFile {
         facts
     }
 
-    /// Gives each pair that `is_wanted` to `read`, without placeholders. If a profile changes a key that the pair
-    /// refers to, `read` gets it again for that profile.
+    /// Calls `read` with each pair that `is_wanted` accepts, with its placeholders resolved. If a profile changes a key
+    /// that the pair refers to, calls `read` again for that profile.
     pub(super) fn read_pairs(
         &self,
         facts: &mut ClientFacts,
@@ -120,7 +122,7 @@ impl ApplicationFile {
     }
 }
 
-/// Ends the facts of an application's file, and says which profile is read.
+/// Stores the client settings collected from an application's file, and adds a remark on which profile is used.
 pub(super) fn finish(facts: ClientFacts) {
     let rules = &facts.file.profiles;
     let names = rules.names().collect::<Vec<_>>().join(", ");

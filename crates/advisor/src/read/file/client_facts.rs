@@ -8,22 +8,22 @@ use crate::cluster::profile::ProfileExpression;
 use crate::cluster::{Notation, Role, Syntax, ValueOrigin};
 
 pub(super) const CLIENT_ROLES: [Role; 2] = [Role::Producer, Role::Consumer];
-/// A consumer and an admin client have these, too. So they do not show that there is a producer.
+/// Producer settings that a consumer and an admin client have too, so they do not show that there is a producer.
 pub(super) const OF_ALL_CLIENTS: [&str; 3] = ["request.timeout.ms", "retry.backoff.ms", "retries"];
 const MAX_FACTS: usize = 2_000;
 const MAX_CONSUMERS: u32 = 10_000;
 
-/// The place of a key among the settings of an application.
+/// The scope of a key in an application's configuration: which clients it applies to, and with what precedence.
 #[derive(Debug, Clone)]
 pub(super) struct ClientScope {
     pub role: Role,
-    /// `None` for all clients of the role.
+    /// The name of the client, or `None` for all clients of the role.
     pub client: Option<String>,
-    /// A higher rank wins.
+    /// The precedence of the key. A higher rank wins.
     pub rank: u8,
-    /// What stands before one of Kafka's names here, with dots: `spring.kafka.producer.properties.`.
+    /// The dotted prefix before Kafka's setting names in this scope, such as `spring.kafka.producer.properties.`.
     pub prefix: String,
-    /// Whether the key is for both roles, as `spring.kafka.properties` is.
+    /// Whether the key applies to both producers and consumers, as `spring.kafka.properties` does.
     pub is_for_both: bool,
 }
 
@@ -53,7 +53,8 @@ impl ClientScope {
     }
 }
 
-/// A name that is not plain could be a secret. A number stands for it.
+/// Returns `name` if it is a plain name. Any other could be a secret, so it is replaced by a number derived from its
+/// hash.
 pub(super) fn client_name(name: &str) -> String {
     match name.is_empty() || is_plain_name(name) {
         true => name.to_owned(),
@@ -61,17 +62,17 @@ pub(super) fn client_name(name: &str) -> String {
     }
 }
 
-/// The kept name that is meant by another spelling, such as `max-poll-interval-ms`.
+/// Returns Kafka's name for another spelling of a supported setting, such as `max-poll-interval-ms`.
 pub(super) fn meant_name(role: Role, spelling: &str) -> Option<&'static str> {
     let spelling = relaxed(spelling);
     role.settings().iter().copied().find(|name| relaxed(name) == spelling)
 }
 
-/// A [`ClientFile`] in the making.
+/// A builder for a [`ClientFile`].
 pub(super) struct ClientFacts<'r> {
     pub reading: &'r mut Reading,
     pub file: ClientFile,
-    /// The profiles for which the next facts count.
+    /// The profile conditions under which the facts added next apply.
     pub conditions: Vec<ProfileExpression>,
     syntax: Syntax,
     /// Whether the current pair has been used.
@@ -121,18 +122,19 @@ impl<'r> ClientFacts<'r> {
         }
     }
 
-    /// Notes that the client exists.
+    /// Records that the client exists.
     pub(super) fn exists(&mut self, scope: &ClientScope, pair: &Pair) {
         self.push(scope, Some(self.notation(scope, &pair.key)), ClientStatement::Exists);
     }
 
-    /// Notes something that counts only if the client exists.
+    /// Records a statement about a client, without implying that the client exists.
     pub(super) fn state(&mut self, scope: &ClientScope, statement: ClientStatement) {
         self.is_taken = true;
         self.push(scope, None, statement);
     }
 
-    /// Keeps a setting under Kafka's name.
+    /// Records the value of `pair` under Kafka's name for the setting. Warns if it overrides another value in the same
+    /// scope.
     pub(super) fn set(&mut self, scope: &ClientScope, name: &'static str, pair: &Pair) {
         let notation = self.notation(scope, &pair.key);
         let value = self.reading.value(scope.role, name, pair, &notation);
@@ -161,7 +163,7 @@ impl<'r> ClientFacts<'r> {
         );
     }
 
-    /// Keeps a default of the library. It does not show that the client exists.
+    /// Records a default of the client library, without implying that the client exists.
     pub(super) fn set_default(&mut self, scope: &ClientScope, name: &'static str, pair: &Pair) {
         let value = self
             .reading
@@ -169,7 +171,8 @@ impl<'r> ClientFacts<'r> {
         self.push(scope, None, ClientStatement::Setting(name, value));
     }
 
-    /// Takes a key of a map that goes to Kafka as it is.
+    /// Records a key of a map that the framework passes to Kafka unchanged. Warns if the key misspells a supported
+    /// setting.
     pub(super) fn pass_on(&mut self, scope: &ClientScope, name: &str, pair: &Pair) {
         if let Some(name) = kept_name(scope.role, name) {
             self.set(scope, name, pair);
@@ -182,7 +185,8 @@ impl<'r> ClientFacts<'r> {
         }
     }
 
-    /// Cautions that a key does nothing. The caller has compared its words with a known name.
+    /// Warns that `by` ignores the key of `pair`. The warning may quote the key, so the caller must have matched it
+    /// against a known name.
     pub(super) fn ignored(&mut self, by: &str, pair: &Pair, advice: &str) {
         let key = if is_plain_key(&pair.key) { &pair.key } else { "the key" };
         self.is_taken = true;
@@ -197,7 +201,7 @@ impl<'r> ClientFacts<'r> {
         self.state(scope, ClientStatement::Concurrency(count.filter(|count| *count > 0)));
     }
 
-    /// Lets `read` look at one of Kafka's keys, and counts the key as not known if nothing was taken from it.
+    /// Runs `read` on one Kafka-related key, and counts the key as unknown if `read` did not use it.
     pub(super) fn take(&mut self, read: impl FnOnce(&mut Self)) {
         self.is_taken = false;
         read(self);

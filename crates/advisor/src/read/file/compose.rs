@@ -9,7 +9,7 @@ use super::{Verdict, server};
 use crate::cluster::Syntax;
 use crate::read::Refusal;
 
-/// Services can extend each other in a circle.
+/// The maximum depth of `extends`, because services can extend each other in a cycle.
 const MAX_EXTENSIONS: usize = 5;
 
 pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
@@ -68,7 +68,7 @@ pub(super) fn redpanda_refusal() -> Refusal {
     )
 }
 
-/// The services. The first version of the format, and a part of a file, have them at the top.
+/// Finds the services of a compose file. Version 1 of the format, and an excerpt of a file, have them at the top level.
 fn services(document: &Tree) -> Option<Tree> {
     let has_any = |service: &Tree, keys: &[&str]| keys.iter().any(|key| service.get(key).exists());
     let services = document.get("services");

@@ -1,4 +1,5 @@
-//! A container of compose or Kubernetes: whether it is a broker, and what its image makes of its variables.
+//! A container in a compose or Kubernetes file: whether it is a broker, and how its image turns environment variables
+//! into settings.
 
 use super::key_path::is_variable;
 use super::pair::Pair;
@@ -16,7 +17,7 @@ const KAFKA_IMAGES: [&str; 7] = [
     "confluent-local",
     "bitnami-kafka",
 ];
-/// Images with one of these words are no brokers, whatever variables they have.
+/// An image with one of these words in its name is not a broker, whatever variables it has.
 const OTHER_PROGRAMS: [&str; 11] = [
     "ui",
     "connect",
@@ -30,7 +31,7 @@ const OTHER_PROGRAMS: [&str; 11] = [
     "proxy",
     "console",
 ];
-/// A command with one of these starts a broker.
+/// A command that contains one of these strings starts a broker.
 const STARTS: [&str; 6] = [
     "kafka-server-start",
     "docker/run",
@@ -39,7 +40,7 @@ const STARTS: [&str; 6] = [
     "start-kafka",
     "kafka_run.sh",
 ];
-/// Only a broker has one of these.
+/// Settings that only a broker has.
 const OF_BROKERS: [&str; 5] = [
     "process.roles",
     "advertised.listeners",
@@ -47,13 +48,14 @@ const OF_BROKERS: [&str; 5] = [
     "controller.quorum.voters",
     "listeners",
 ];
-/// The `server.properties` that comes with Kafka sets these to 1. Some images begin with that file.
+/// The settings that Kafka's sample `server.properties` sets to 1. Some images start from that file.
 pub(super) const OF_SAMPLE_FILE: [&str; 3] = [
     "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor",
     "transaction.state.log.min.isr",
 ];
-/// Kept settings that Bitnami's image does not take without `CFG_` (`kafka_create_alias_environment_variables`).
+/// The supported settings that Bitnami's image also accepts without `CFG_`
+/// (`kafka_create_alias_environment_variables`).
 const BITNAMI_ALIASES: [&str; 5] = [
     "default.replication.factor",
     "num.partitions",
@@ -81,14 +83,14 @@ pub(super) struct Container {
     pub command: String,
     pub command_line: usize,
     pub variables: Vec<Pair>,
-    /// How the variables are written.
+    /// The syntax in which the file writes the environment variables.
     pub syntax: Syntax,
-    /// What can set more but cannot be read, such as `env_file`, with its line.
+    /// Further sources of settings that cannot be read, such as `env_file`, each with its line number.
     pub unread: Vec<(&'static str, usize)>,
 }
 
 impl Container {
-    /// The variables among some pairs, also below a key `environment`.
+    /// Builds a container from those `pairs` that are environment variables, including any below an `environment` key.
     pub(super) fn from_variables(pairs: &[Pair], syntax: Syntax) -> Self {
         let variable = |pair: &Pair| {
             let key = pair.key.trim_start_matches("environment.");
@@ -130,7 +132,8 @@ impl Container {
             .map_or(Vendor::Other, |(_, vendor)| *vendor)
     }
 
-    /// Whether it is a broker with the variable for topics that Wurstmeister's image has, and none of Bitnami's.
+    /// Whether the container looks like Wurstmeister's image: a ZooKeeper-based broker with `KAFKA_CREATE_TOPICS`, and
+    /// none of Bitnami's variables.
     pub(super) fn is_like_wurstmeister(&self) -> bool {
         let has = |start: &str| self.variables.iter().any(|pair| pair.key.starts_with(start));
         self.is_kafka() && has("KAFKA_CREATE_TOPICS") && has("KAFKA_ZOOKEEPER_CONNECT") && !has("KAFKA_CFG_")
@@ -140,7 +143,7 @@ impl Container {
         self.name_and_tag().0 == "redpanda"
     }
 
-    /// The variables with Kafka's names.
+    /// Returns the `KAFKA_` environment variables, each with the name of the Kafka setting that it stands for.
     fn settings(&self) -> impl Iterator<Item = (String, &Pair)> {
         self.variables.iter().filter_map(|pair| {
             let name = match pair.key.as_str() {
@@ -152,7 +155,7 @@ impl Container {
     }
 
     fn has_broker_variable(&self) -> bool {
-        // Containers for tools often have such a variable with the value `ignored`, because the image asks for it.
+        // Containers for tools often set such a variable to `ignored`, because the image requires it.
         self.settings()
             .any(|(name, pair)| OF_BROKERS.contains(&name.as_str()) && pair.value != "ignored")
     }
@@ -173,7 +176,7 @@ impl Container {
         if runs(&STARTS) {
             return self.has_broker_variable() || KAFKA_IMAGES.contains(&name) || runs(&STARTS[..1]);
         }
-        // Kafka's images also serve to run its tools. A script of the file's own can do either.
+        // Kafka's images are also used to run its tools. A custom script can start either a tool or a broker.
         let runs_tool = runs(&[
             "kafka-topics",
             "kafka-console",
@@ -203,7 +206,7 @@ impl Container {
         }
     }
 
-    /// The process that it starts.
+    /// Returns the broker or controller that the container starts, with its settings.
     pub(super) fn server(&self, reading: &mut Reading) -> Server {
         let vendor = self.vendor();
         let has_cfg = self.variables.iter().any(|pair| pair.key.starts_with("KAFKA_CFG_"));
@@ -297,7 +300,7 @@ impl Container {
         options.collect()
     }
 
-    /// Reads the topics that it creates.
+    /// Reads the topics that the container creates, with its command or with `KAFKA_CREATE_TOPICS`.
     pub(super) fn read_topics(&self, reading: &mut Reading) {
         // Compose writes `$$` for the shell's `$`.
         let command = self.command.replace("$$", "$");
@@ -322,7 +325,7 @@ impl Container {
         }
     }
 
-    /// Reads the clients of an application. `name` is that of its service.
+    /// Reads the Kafka clients that the container's environment variables configure. `name` is the name of its service.
     pub(super) fn read_clients(&self, name: &str, reading: &mut Reading) {
         let documents = std::slice::from_ref(&self.variables);
         reading.within(name, |reading| {

@@ -14,7 +14,7 @@ use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// The members of each enum in the order of their numbers, with the value of the Java client. `Acks.All` is -1.
+/// The members of each .NET enum in numeric order, each with the Java client's value. `Acks.All` is -1.
 const ENUMS: [(&str, &[(&str, &str)]); 6] = [
     ("acks", &[("None", "0"), ("Leader", "1")]),
     (
@@ -48,7 +48,7 @@ const ENUMS: [(&str, &[(&str, &str)]); 6] = [
         ],
     ),
 ];
-/// No path of a section is longer.
+/// The maximum length of a section's path, in bytes. Anything below a longer path is skipped.
 const LONGEST_PATH: usize = 200;
 
 /// Each of .NET's names in relaxed spelling, with its role and the Java client's name.
@@ -78,7 +78,7 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     let has_servers = |names: &[&str]| names.contains(&"BootstrapServers");
     let is_of_kafka = |section: &str, names: &[&str]| {
         let above = section.trim_end_matches('.').trim_end_matches(|letter| letter != '.');
-        // Other programs have JSON with these words, but other names.
+        // Other programs' JSON can contain the same words, but does not use .NET's capitalised names.
         let is_dotnet = names
             .iter()
             .any(|name| name.starts_with(char::is_uppercase) && !name.contains('_'));
@@ -129,7 +129,7 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     Some(Ok("the settings of .NET's client"))
 }
 
-/// .NET takes comments, and a comma at the end of a list. Without its comments, such a text is YAML.
+/// Parses .NET's JSON, which allows comments and trailing commas. Without its comments, such a text is valid YAML.
 fn parse(text: &str) -> Option<Tree> {
     static TEXT_OR_COMMENT: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r#""(?:[^"\\\n]|\\.)*"|//.*|(?s:/\*.*?(?:\*/|$))"#).expect("it is a constant"));
@@ -151,7 +151,8 @@ fn parse(text: &str) -> Option<Tree> {
         .pop()
 }
 
-/// Each value with its path. A key can have several levels, as `Kafka:Producer:Acks` has. An item has its index.
+/// Appends each value in `tree` to `pairs`, with its dotted path. A key can have several levels, as in
+/// `Kafka:Producer:Acks`. A list item is keyed by its index.
 fn flatten(tree: &Tree, path: &str, pairs: &mut Vec<Pair>) {
     let below = |key: &str| format!("{path}{}.", key.replace("__", ".").replace(':', "."));
     match &tree.content {
@@ -167,7 +168,7 @@ fn flatten(tree: &Tree, path: &str, pairs: &mut Vec<Pair>) {
     }
 }
 
-/// The path of the section with a dot at its end, and the name.
+/// Splits a key into the path of its section, with a trailing dot, and the setting's name.
 fn split(pair: &Pair) -> (&str, &str) {
     pair.key.split_at(pair.key.rfind('.').map_or(0, |dot| dot + 1))
 }
@@ -178,7 +179,7 @@ fn named_role(section: &str) -> Option<Role> {
     CLIENT_ROLES.into_iter().find(|role| section.contains(role.name()))
 }
 
-/// The clients that a section sets up.
+/// Returns the roles (producer, consumer) of the clients that a section configures.
 fn roles(section: &str, names: &[&str]) -> Vec<Role> {
     let shown = |name: &&str| match NAMES.get(&relaxed(name)) {
         Some((role, name)) => (!OF_ALL_CLIENTS.contains(name) || *name == "retries").then_some(*role),
@@ -194,7 +195,7 @@ fn roles(section: &str, names: &[&str]) -> Vec<Role> {
     CLIENT_ROLES.into_iter().filter(has).collect()
 }
 
-/// The value as the Java client would have it. .NET takes the name of an enum's member in any case, or its number.
+/// Converts a value to the Java client's form. .NET accepts an enum member by its name in any case, or by its number.
 fn translate(name: &str, pair: &Pair) -> Pair {
     let value = pair.value.to_lowercase();
     let members = ENUMS

@@ -8,13 +8,13 @@ use super::reading::{Reading, in_line};
 /// The default of `delayed-retry-topic.timeout`.
 const TIMEOUT_MS: u64 = 120_000;
 
-/// Warns of the losses that a channel's settings allow. `setting` finds one of them by the words of its name.
+/// Warns if a channel's settings can lose records. `setting` looks up one of the channel's settings by name.
 pub(super) fn check<'p>(setting: impl Fn(&str) -> Option<&'p Pair>, reading: &mut Reading) {
     let Some(strategy) = setting("failure-strategy").filter(|pair| pair.value == "delayed-retry-topic") else {
         return;
     };
     let place = in_line(strategy.line);
-    // The value of a variable is not known, so it gets no warning.
+    // A value that comes from a variable is unknown, so it gets no warning.
     let may_start_early = |pair: &Pair| pair.value == "earliest" || pair.value.contains("${");
     if !setting("auto.offset.reset").is_some_and(may_start_early) {
         reading.caution(format!(

@@ -12,7 +12,7 @@ use crate::cluster::{Notation, Role, Syntax};
 
 /// Keys with settings of the brokers, from the lowest precedence to the highest.
 const CONFIGURATIONS: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
-/// Keys that show one of Bitnami's charts since version 24, which have controllers and brokers apart.
+/// Keys that identify Bitnami's chart from version 24 on, which configures controllers and brokers separately.
 const OF_NEW_CHART: [&str; 8] = [
     "controller.replicaCount",
     "broker.replicaCount",
@@ -23,7 +23,7 @@ const OF_NEW_CHART: [&str; 8] = [
     "extraConfigYaml",
     "overrideConfiguration",
 ];
-/// Many charts have `controller.replicaCount`. One of these keys shows that the chart is Kafka's.
+/// Keys that identify a chart as Kafka's. Many other charts have `controller.replicaCount` too.
 const OF_KAFKA: [&str; 9] = [
     "kraft",
     "listeners.client",
@@ -59,7 +59,7 @@ enum Chart {
     Before24,
     From24To31,
     Since32,
-    /// 24 or later. The values show no more, or they contradict each other.
+    /// Version 24 or later. The values do not narrow it down, or they contradict each other.
     NotKnown,
 }
 
@@ -85,7 +85,8 @@ impl Chart {
         }
     }
 
-    /// Where a new setting goes. `root` is the path of the values, or of one kind of nodes in them.
+    /// Returns the notation for adding a setting in this chart version. `root` is the path of the values, or of their
+    /// `controller` or `broker` section.
     fn notation(self, root: &str) -> Notation {
         match self {
             Self::Before24 => Notation::new(Syntax::KubernetesEnvironment, "KAFKA_CFG_"),
@@ -123,7 +124,8 @@ fn has_any(values: &Tree, paths: &[&str]) -> bool {
     paths.iter().any(|path| values.at(path).exists())
 }
 
-/// The keys of the old chart that stand for one setting each, such as `offsetsTopicReplicationFactor`.
+/// Finds the keys of the chart before version 24 that stand for one setting each, such as
+/// `offsetsTopicReplicationFactor`. Yields Kafka's name, the key and the value.
 fn camel_case_keys(values: &Tree) -> impl Iterator<Item = (&'static str, &str, &Tree)> {
     values
         .entries()
@@ -165,7 +167,7 @@ fn is_bitnami(values: &Tree, is_named: bool) -> bool {
     is_chart && !is_other && (is_kafka || is_kafka_image || has_both || (is_named && has_counts))
 }
 
-/// Settings as a text of properties, or as a map.
+/// Reads settings that are given either as a block of properties text or as a map.
 fn configuration(tree: &Tree) -> Vec<Pair> {
     if tree.text().is_empty() {
         tree.pairs()
@@ -225,13 +227,14 @@ fn read_bitnami(values: &Tree, root: &str, reading: &mut Reading) {
     }
 }
 
-/// Before version 24, all nodes were equal, and the chart had a key for each common setting.
+/// Reads the values of Bitnami's chart before version 24, in which all nodes are alike and each common setting has its
+/// own key.
 fn old_chart(values: &Tree, root: &str, reading: &mut Reading) -> Server {
     let mut server = Server::new(Notation::new(Syntax::NestedYaml, root));
     server.set_replicas(&values.get("replicaCount"), reading);
     storage::check_chart(values, reading);
     server.is_controller = values.at("kraft.enabled").is("true");
-    // Other charts have a `replicaCount`, too, and not these defaults.
+    // Other charts also have a `replicaCount`, but not these defaults.
     let is_certain = camel_case_keys(values).next().is_some() || has_any(values, &OF_KAFKA);
     if is_certain && configuration(&values.get("config")).is_empty() {
         let keys = [
@@ -334,7 +337,7 @@ fn configure(server: &mut Server, chart: Chart, values: &Tree, root: &str, readi
     }
 }
 
-/// Confluent's `cp-kafka`, and the older charts that have the same keys.
+/// Reads the values of Confluent's chart `cp-kafka`, or of an older chart with the same keys.
 fn read_confluent(values: &Tree, root: &str, reading: &mut Reading) {
     let mut server = Server::new(Notation::default());
     server.replicas = Some(3);

@@ -1,13 +1,13 @@
-//! The words of a key, and which names are plain enough to be kept.
+//! Splits configuration keys into words, and decides which names are plain enough to keep without leaking a secret.
 
-/// What is left of a key after some of its words have been taken.
+/// A cursor over the words of a configuration key. It holds the part that has not been consumed yet.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct KeyPath<'a> {
     rest: &'a str,
     is_variable: bool,
 }
 
-/// Whether it is written like `KAFKA_NODE_ID`.
+/// Whether `key` is written like an environment variable, such as `KAFKA_NODE_ID`.
 pub(super) fn is_variable(key: &str) -> bool {
     key.contains('_')
         && key
@@ -15,7 +15,7 @@ pub(super) fn is_variable(key: &str) -> bool {
             .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
 }
 
-/// A name without case and separators, as Spring's relaxed binding compares them.
+/// Lower-cases `name` and removes its separators, as Spring's relaxed binding does to compare names.
 pub(super) fn relaxed(name: &str) -> String {
     name.chars()
         .filter(char::is_ascii_alphanumeric)
@@ -23,12 +23,12 @@ pub(super) fn relaxed(name: &str) -> String {
         .collect()
 }
 
-/// Whether it is a short name made of words. A token, which mixes many letters and digits, is not.
+/// Whether `name` is short and made of words. A secret token, which mixes many letters and digits, is not.
 pub(super) fn is_plain_name(name: &str) -> bool {
     (1..=48).contains(&name.len()) && name.split(['.', '-', '_']).all(is_plain_word)
 }
 
-/// Whether a key is short and made of words. A token, which mixes many letters and digits, is not.
+/// Whether `key` is short and made of words. A secret token, which mixes many letters and digits, is not.
 pub(super) fn is_plain_key(key: &str) -> bool {
     key.len() <= 200 && key.split(['.', '-', '_', '[', ']', '%', ',']).all(is_plain_word)
 }
@@ -69,7 +69,8 @@ impl<'a> KeyPath<'a> {
         ))
     }
 
-    /// The rest after these words, such as `spring.kafka`. A variable can have `_` inside a word, too.
+    /// Strips the prefix `words`, such as `spring.kafka`, or returns `None` if the key does not start with it. An
+    /// environment variable can also have `_` inside a word.
     pub(super) fn after(&self, words: &str) -> Option<Self> {
         // Not `mut self`: an optimised build of Rust 1.95 then changes the caller's copy (rust-lang/rust#155241).
         let mut path = *self;
@@ -93,7 +94,7 @@ impl<'a> KeyPath<'a> {
         self.after(words).is_some_and(|path| path.rest.is_empty())
     }
 
-    /// The rest as a key of a map, which is how Kafka gets it.
+    /// Returns the rest of the key as a dotted map key, in the form in which Kafka receives it.
     pub(super) fn map_key(self) -> String {
         match self.is_variable {
             true => self.rest.to_lowercase().replace('_', "."),

@@ -1,4 +1,5 @@
-//! Resources of Kubernetes: workloads, ConfigMaps and Confluent's. [`super::strimzi`] reads Strimzi's.
+//! Reads Kubernetes resources: workloads, ConfigMaps and Confluent's custom resources. [`super::strimzi`] reads
+//! Strimzi's.
 
 use super::container::Container;
 use super::pair::Pair;
@@ -11,9 +12,9 @@ use crate::cluster::{Notation, Syntax};
 use crate::read::{Refusal, commands};
 use std::collections::BTreeMap;
 
-/// More files than this are not read from the ConfigMaps of one text.
+/// The maximum number of files read from the ConfigMaps of one text.
 const MAX_INNER_FILES: usize = 20;
-/// A container takes no more variables than this from one ConfigMap.
+/// The maximum number of variables that a container takes from one ConfigMap.
 const MAX_VARIABLES: usize = 500;
 
 /// The `data` of each ConfigMap, by its name.
@@ -89,7 +90,7 @@ pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
     })
 }
 
-/// The document, or the items of a list.
+/// Returns the Kubernetes resources in a document: the document itself, or its items if it is a list.
 fn resources(document: &Tree) -> Vec<Tree> {
     let kind = document.get("kind");
     match kind.text() {
@@ -119,7 +120,7 @@ fn read_config_maps(config_maps: &ConfigMaps, reading: &mut Reading) {
     }
 }
 
-/// The variables of a list of `name` and `value`.
+/// Reads environment variables from a Kubernetes list of `name` and `value` entries.
 pub(super) fn variables(list: &Tree) -> Vec<Pair> {
     let variable = |item: &Tree| {
         let value = item.get("value");

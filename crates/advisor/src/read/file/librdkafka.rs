@@ -1,10 +1,10 @@
-//! The names and values of librdkafka (its `CONFIGURATION.md`, 2.0.2), as the Java client has them.
+//! Maps the setting names and values of librdkafka (its `CONFIGURATION.md`, 2.0.2) to those of the Java client.
 
 use super::client_facts::{ClientFacts, ClientScope};
 use super::pair::Pair;
 use crate::cluster::{ClientLibrary, Role};
 
-/// librdkafka's name, and the Java client's.
+/// Pairs of librdkafka's name for a setting and the Java client's name.
 pub(super) const ALIASES: [(&str, &str); 7] = [
     ("request.required.acks", "acks"),
     ("message.send.max.retries", "retries"),
@@ -14,14 +14,15 @@ pub(super) const ALIASES: [(&str, &str); 7] = [
     ("compression.codec", "compression.type"),
     ("fetch.wait.max.ms", "fetch.max.wait.ms"),
 ];
-/// Further names that the Java client does not have.
+/// Setting names, besides those in `ALIASES`, that librdkafka has and the Java client does not.
 const OWN_NAMES: &str = "sasl.mechanisms sasl.username ssl.ca.location ssl.certificate.location ssl.key.location \
     metadata.broker.list queue.buffering.max.messages queue.buffering.max.kbytes batch.num.messages \
     enable.auto.offset.store enable.partition.eof queued.min.messages queued.max.messages.kbytes \
     statistics.interval.ms socket.keepalive.enable api.version.request broker.version.fallback \
     fetch.message.max.bytes enable.ssl.certificate.verification topic.metadata.refresh.interval.ms \
     builtin.features message.copy.max.bytes";
-/// Only a dump of all settings has this one. It lists those of both roles, whichever the client has.
+/// A setting that only appears in a full dump of librdkafka's configuration. A dump lists producer and consumer
+/// settings, whatever the client is.
 pub(super) const OF_DUMP: &str = "builtin.features";
 /// Names that only the Java client has.
 const JAVA_NAMES: &str = "sasl.jaas.config key.serializer value.serializer key.deserializer value.deserializer \
@@ -43,7 +44,8 @@ pub(super) fn is_own(name: &str, value: &str) -> bool {
             ))
 }
 
-/// Whether one of the first lines has only one of its own names and a value. A dump can have mere spaces between them.
+/// Whether one of the first 200 lines is just a librdkafka-only setting and its value. A dump may separate the two with
+/// only spaces.
 pub(super) fn is_listed_in(text: &str) -> bool {
     text.lines().take(200).any(|line| {
         let mut words = line.split_ascii_whitespace().filter(|word| *word != "=");
@@ -55,7 +57,7 @@ pub(super) fn is_of_java(name: &str) -> bool {
     JAVA_NAMES.split(' ').any(|own| own == name)
 }
 
-/// Notes that the clients of a file are built on librdkafka.
+/// Marks the clients of a file as built on librdkafka, and adds its default `enable.idempotence=false`.
 pub(super) fn add_defaults(facts: &mut ClientFacts) {
     facts.file.library = ClientLibrary::Librdkafka;
     let (scope, name) = (
@@ -77,15 +79,15 @@ fn offset_reset(value: &str) -> Option<&'static str> {
     }
 }
 
-/// The value as the Java client would have it. `name` is the Java client's.
+/// Converts a librdkafka value to the Java client's form. `name` is the Java client's name for the setting.
 pub(super) fn translate(name: &str, pair: &Pair) -> Pair {
     let value = match (name, pair.value.as_str()) {
-        // 0 is no limit.
+        // In librdkafka, 0 means no limit.
         ("delivery.timeout.ms", "0") => "2147483647",
         ("auto.offset.reset", value) => offset_reset(value).unwrap_or(value),
         ("enable.idempotence" | "enable.auto.commit" | "enable.auto.offset.store", "1" | "t") => "true",
         ("enable.idempotence" | "enable.auto.commit" | "enable.auto.offset.store", "0" | "f") => "false",
-        // It takes decimals here.
+        // librdkafka accepts decimals here.
         ("linger.ms", value) => value.split('.').next().unwrap_or(value),
         (_, value) => value,
     };

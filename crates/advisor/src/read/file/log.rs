@@ -10,7 +10,7 @@ use partitura_engine::setup::OF_CLASSIC_GROUPS;
 use std::collections::BTreeSet;
 
 const HEADING: &str = "Config values:";
-/// More different clients or brokers than this are not read.
+/// The maximum number of clients and brokers read from one log.
 const MAX_BLOCKS: usize = 50;
 
 pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
@@ -66,7 +66,8 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     Some(Ok("the settings in a log"))
 }
 
-/// The pairs after a heading. Each line can have a prefix, and a log of JSON has all in one line.
+/// Parses the `name = value` pairs after a `Config values:` heading. Each line can have a prefix, and a JSON log has
+/// all pairs in one line.
 fn block(text: &str, mut line: usize) -> Vec<Pair> {
     let mut pairs = Vec::new();
     let mut names = BTreeSet::new();
@@ -81,7 +82,7 @@ fn block(text: &str, mut line: usize) -> Vec<Pair> {
             Some(list) => list.split([']', '\n']).next(),
             None => parts[1].split([' ', '\t', '\n', '\\', '"', ',']).next(),
         };
-        // A name that comes again is from some later message.
+        // A repeated name belongs to a later log message.
         if names.insert(name) && value != Some("null") {
             let pair = Pair {
                 origin: ValueOrigin::Printed,
@@ -93,7 +94,7 @@ fn block(text: &str, mut line: usize) -> Vec<Pair> {
     pairs
 }
 
-/// A log prints a list as `[class a.B, class a.C]`.
+/// Strips the brackets and `class ` from a value, because a log prints a list as `[class a.B, class a.C]`.
 pub(super) fn without_list_marks(pair: &Pair) -> Pair {
     Pair {
         value: pair.value.trim_matches(['[', ']']).replace("class ", ""),

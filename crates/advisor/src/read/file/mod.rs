@@ -1,9 +1,10 @@
-//! Files with settings, and files that declare a cluster.
+//! Reads configuration files, and files that declare a cluster.
 //!
-//! A syntax gives a tree ([`tree`]) or pairs ([`pair`]). The reader of a format takes those, and writes into a
-//! [`Reading`].
+//! Parsing the syntax gives a tree ([`tree`]) or key-value pairs ([`pair`]). The reader of each format takes those, and
+//! writes into a [`Reading`].
 //!
-//! **Invariant:** only a value that [`crate::cluster::Settings`] has checked, a number, or a plain name leaves a file.
+//! **Invariant:** nothing is kept from a file except values that [`crate::cluster::Settings`] has validated, numbers,
+//! and plain names.
 
 mod application;
 mod client_facts;
@@ -44,10 +45,12 @@ pub(super) use reading::NOTHING_CHECKED;
 use reading::Reading;
 use tree::Tree;
 
-/// What a reader says about a text: nothing if the format is another, else the name of the format or a refusal.
+/// The result of one format's reader: `None` if the text has another format, otherwise the name of the format or a
+/// refusal.
 type Verdict = Option<Result<&'static str, Refusal>>;
 
-/// Reads a file. `None` if nothing shows that it is such a file.
+/// Reads a configuration file, or a file that declares a cluster. Returns `None` if the text is not recognised as
+/// either.
 pub(super) fn read(text: &str, file_name: Option<&str>) -> Option<Result<Paste, Refusal>> {
     let text = without_fences(text.trim_start_matches('\u{feff}'));
     let mut reading = Reading::new(file_name);
@@ -58,7 +61,7 @@ pub(super) fn read(text: &str, file_name: Option<&str>) -> Option<Result<Paste, 
     Some(format.map(|format| reading.finish(format)))
 }
 
-/// Drops Markdown's marks for code, which often come along. The lines keep their numbers.
+/// Removes Markdown's code fences and backticks, which are often pasted too. The lines keep their numbers.
 fn without_fences(text: &str) -> String {
     let lines = text.lines().map(|line| match line.trim_end().strip_prefix('`') {
         Some(rest) if rest.starts_with("``") => "",
@@ -68,7 +71,8 @@ fn without_fences(text: &str) -> String {
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
-/// A script has lines that look like properties, and a compose file has commands. So both readers look at a text.
+/// Tries both the configuration reader and the script reader, because a script has lines that look like properties, and
+/// a compose file has commands.
 fn read_text_or_script(text: &str, file_name: Option<&str>, reading: &mut Reading) -> Verdict {
     let verdict = read_text(text, reading);
     if verdict.is_some() && yaml::form(text) == yaml::Form::Nested {
@@ -118,7 +122,7 @@ fn read_text(text: &str, reading: &mut Reading) -> Verdict {
                     .or_else(|| is_certain.then(|| Err(Refusal::with_command(nothing, super::commands::TOPICS))));
             }
             Err(error) if form == yaml::Form::Nested => return is_certain.then(|| Err(error.refusal(text))),
-            // `name: value` is also a line of properties.
+            // `name: value` is also valid in a properties file, so try that next.
             Err(_) => {}
         }
     }

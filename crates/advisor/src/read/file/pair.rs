@@ -6,7 +6,7 @@ use crate::cluster::ValueOrigin;
 use crate::read::Refusal;
 use java_properties::{LineContent, PropertiesIter};
 
-/// The first words of Kafka's settings and of the frameworks. A file of record keys hardly has them.
+/// The words that the settings of Kafka and of the frameworks start with. A file of record keys rarely has them.
 const FIRST_WORDS: &str = "advertised auto batch bootstrap broker buffer client compression consumer controlled \
     controller default delivery enable fetch group heartbeat isolation kafka key linger log max message metadata \
     micronaut min mp node num offsets partition process producer quarkus queue replica request retention retry sasl \
@@ -17,14 +17,14 @@ const FIRST_WORDS: &str = "advertised auto batch bootstrap broker buffer client 
 pub(super) struct Pair {
     pub key: String,
     pub value: String,
-    /// From 1, or 0 if it is not known.
+    /// The line number, from 1, or 0 if it is unknown.
     pub line: usize,
     pub origin: ValueOrigin,
 }
 
 /// A file of properties.
 pub(super) struct PropertiesFile {
-    /// Spring begins another document at `#---`.
+    /// The pairs of each document in the file. Spring starts a new document at `#---`.
     pub documents: Vec<Vec<Pair>>,
     pub unread_lines: Vec<usize>,
 }
@@ -45,7 +45,7 @@ impl Pair {
         Some(Self::new(key.trim(), value, line))
     }
 
-    /// A default of a library or an image.
+    /// Creates a pair for a default of a library or a container image.
     pub(super) fn from_default(key: &str, value: &str) -> Self {
         Self {
             origin: ValueOrigin::Default,
@@ -59,7 +59,7 @@ impl Pair {
     }
 }
 
-/// Whether this is a name of Kafka, or of a framework that has a Kafka client.
+/// Whether `key` looks like a setting of Kafka, or of a framework that has a Kafka client.
 pub(super) fn is_known_key(key: &str) -> bool {
     if is_variable(key) {
         return ["KAFKA_", "PRODUCER_", "CONSUMER_"]
@@ -82,7 +82,7 @@ pub(super) fn is_known_key(key: &str) -> bool {
     }
 }
 
-/// Whether some line sets such a name.
+/// Whether some line of `text` sets a key of Kafka, of librdkafka, or of a framework with a Kafka client.
 pub(super) fn has_known_key(text: &str) -> bool {
     let keys = text
         .lines()
@@ -101,7 +101,7 @@ pub(super) fn from_properties(text: &str, lines_before: usize) -> Result<Propert
     };
     let mut pairs = Vec::new();
     let is_list = librdkafka::is_listed_in(text);
-    // The bytes are taken for Latin-1, as Java does. Nothing that is kept has other letters than ASCII.
+    // The bytes are decoded as Latin-1, as Java does. Only ASCII is ever kept, so this does no harm.
     for line in PropertiesIter::new(text.as_bytes()) {
         let line = line.map_err(|error| {
             let line = error.line_number().unwrap_or(1) + lines_before;
@@ -140,13 +140,14 @@ pub(super) fn from_properties(text: &str, lines_before: usize) -> Result<Propert
     Ok(file)
 }
 
-/// The pairs of properties that are a text inside another file.
+/// Parses properties that are embedded as a string in another file, starting at its line `first_line`.
 pub(super) fn from_inner_properties(text: &str, first_line: usize) -> Vec<Pair> {
     let file = from_properties(text, first_line.saturating_sub(1));
     file.map(|file| file.documents.concat()).unwrap_or_default()
 }
 
-/// A shell drops quotes and comments. Java keeps them, so there they make a value wrong.
+/// Strips quotes and a trailing comment from an environment variable, as a shell does. A Java property keeps them, and
+/// so has a wrong value.
 fn unquoted(mut pair: Pair) -> Pair {
     if is_variable(&pair.key) {
         let value = pair.value.split(" #").next().unwrap_or_default();
@@ -155,7 +156,7 @@ fn unquoted(mut pair: Pair) -> Pair {
     pair
 }
 
-/// People also write `acks=1, retries=0` in one line.
+/// Splits a line such as `acks=1, retries=0`, which people also write, into one pair per setting.
 fn split_list(pair: Pair) -> Vec<Pair> {
     let mut items = pair.value.split(',');
     let first = Pair::new(&pair.key, items.next().unwrap_or_default(), pair.line);

@@ -1,11 +1,12 @@
-//! Replaces `${NAME:default}` and its relatives. One without a default stays, and so its value is not known.
+//! Resolves `${NAME:default}` and similar placeholders. One that cannot be resolved and has no default is left in
+//! place, so its value is unknown.
 
 use super::pair::Pair;
 use crate::cluster::ValueOrigin;
 
-/// Keys can refer to each other in a circle.
+/// The maximum number of substitutions in one value, because keys can refer to each other in a cycle.
 const MAX_STEPS: usize = 16;
-/// No value that is kept is longer.
+/// The length in bytes above which a value is no longer expanded. No value that is kept is that long.
 const LONGEST_VALUE: usize = 2_000;
 
 /// Replaces the placeholders of Spring, Micronaut and Quarkus. `find` gives the value of another key.
@@ -59,7 +60,7 @@ pub(super) fn interpolate_text(text: &str) -> String {
     interpolate(&Pair::new("", text, 0)).value
 }
 
-/// The places of the first `${` and of its `}`.
+/// Returns the byte offsets of the first `${` and of its matching `}`.
 fn first_placeholder(text: &str) -> Option<(usize, usize)> {
     let start = text.find("${")?;
     let mut depth = 0;
@@ -70,7 +71,7 @@ fn first_placeholder(text: &str) -> Option<(usize, usize)> {
     Some((start, start + 1 + length))
 }
 
-/// [`interpolate`] for a variable. Any other pair stays as it is.
+/// Applies [`interpolate`] if `pair` is an environment variable. Returns any other pair unchanged.
 pub(super) fn interpolate_if_variable(pair: &Pair) -> Pair {
     if super::key_path::is_variable(&pair.key) {
         interpolate(pair)

@@ -1,4 +1,5 @@
-//! Kafka's own names, of a broker or of clients: alone, behind a prefix such as `producer.`, or as variables.
+//! Reads broker or client settings that use Kafka's own names: alone, after a prefix such as `producer.`, or as
+//! environment variables.
 
 use super::application::{self, ApplicationFile, ProfileDocument};
 use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope, OF_ALL_CLIENTS};
@@ -14,7 +15,7 @@ use crate::read::Refusal;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Only a broker's file has one of these.
+/// Settings that only appear in a broker's file.
 const OF_BROKERS: [&str; 7] = [
     "node.id",
     "broker.id",
@@ -24,7 +25,7 @@ const OF_BROKERS: [&str; 7] = [
     "advertised.listeners",
     "controller.quorum.voters",
 ];
-/// Words that can stand before one of Kafka's names, and name no client.
+/// Words that can come before a Kafka setting name in a key, and are not the name of a client.
 const CONNECTING_WORDS: &str = "kafka producer consumer producers consumers override properties props config configs \
     configuration settings options topic rdkafka clients kafkaclients kafkastreams connect default main";
 
@@ -168,7 +169,7 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
     Some(Ok(read_clients(of_clients, syntax, reading)))
 }
 
-/// A name of Kafka itself, and not one of a framework.
+/// Whether `key` is a setting of Kafka itself, and not of a framework.
 fn is_kafka_key(key: &str) -> bool {
     is_known_key(key)
         && !is_variable(key)
@@ -199,14 +200,15 @@ pub(super) fn read_clients(pairs: Vec<Pair>, syntax: Syntax, reading: &mut Readi
     let has_consumer = has(&["group.id", ".deserializer"]) || !is_dump && shows(Role::Consumer);
     let shows_producer = shows(Role::Producer) || has(&[".serializer", "transactional.id", "retries"]);
     let has_producer = !has_consumer || !is_dump && shows_producer;
-    // Without a prefix, Connect's names are those of the worker itself.
+    // In Kafka Connect, a setting without a prefix belongs to the worker itself.
     let is_connect = has(&["key.converter", "offset.storage.topic", "connector.class"]);
     let has_one_name = |role: Role| {
         let mut names = keys.iter().filter(|key| key.role == role).map(|key| &key.client);
         names.next().is_none_or(|first| names.all(|name| name == first))
     };
     let is_alone = CLIENT_ROLES.map(has_one_name);
-    // librdkafka's defaults can lose a record, so its consumer counts also without a setting that is kept.
+    // librdkafka's defaults can lose a record, so its consumer is recorded even if the file has no supported consumer
+    // setting.
     let lacks_consumer = is_librdkafka && keys.iter().all(|key| key.role != Role::Consumer);
     let is_lines = keys.len() == pairs.len() && keys.iter().all(|key| key.prefix.is_empty());
     if !is_connect && keys.iter().any(|key| key.prefix.to_lowercase().contains("kafka")) {

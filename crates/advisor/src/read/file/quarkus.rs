@@ -122,7 +122,8 @@ fn channel(pair: &Pair) -> Option<(Role, &str, KeyPath<'_>)> {
     path.split().map(|(name, rest)| (role, name, rest))
 }
 
-/// The profile that the file has before the current key, such as `%prod.`. A cure must have it, too, or it would lose.
+/// Returns the profile prefix of the current key, such as `%prod.`. A remedy must use it too, or the prefixed key would
+/// override it.
 fn profile_prefix(facts: &ClientFacts) -> String {
     match (facts.conditions.first(), facts.file.part) {
         (Some(condition), FilePart::Whole) => format!("%{}.", condition.names().join(",")),
@@ -139,7 +140,7 @@ fn read_channel_key(role: Role, name: &str, rest: KeyPath, pair: &Pair, facts: &
         key: format!("{profile}{}", pair.key),
         ..pair.clone()
     };
-    // Variables only add to a file that is not known, so no default is certain with them.
+    // Environment variables only add to a file that was not pasted, so no default can be assumed.
     if role == Role::Producer && !is_variable(&pair.key) {
         // The connector's attribute has this default (`KafkaConnector`, 4.28), and always passes it on.
         let key = format!("{prefix}acks");
@@ -149,7 +150,7 @@ fn read_channel_key(role: Role, name: &str, rest: KeyPath, pair: &Pair, facts: &
             .reading
             .remark("An outgoing channel writes with acks=1 unless a setting says otherwise.");
     }
-    // The groups of the retry topics take over the channel's default, and lose records with it.
+    // The consumer groups of the retry topics inherit the channel's default `latest`, and can lose records with it.
     if rest.is("failure-strategy") && pair.value == "delayed-retry-topic" {
         let key = format!("{prefix}auto.offset.reset");
         let scope = ClientScope::named(role, name, CONNECTOR_DEFAULT, prefix);

@@ -1,4 +1,4 @@
-//! What has been read of one file so far.
+//! Collects the results while one configuration file is read.
 
 use super::key_path::{is_plain_key, is_plain_name};
 use super::pair::Pair;
@@ -7,21 +7,21 @@ use crate::cluster::{Cluster, Notation, Role, SettingValue, Settings, ValueOrigi
 use crate::read::Paste;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// More sentences than this help no reader.
+/// The maximum number of remarks, and of cautions, for one file. More would not help the user.
 const MAX_SENTENCES: usize = 30;
-/// More applications than this are not read from one file.
+/// The maximum number of applications read from one file.
 const MAX_APPLICATIONS: usize = 100;
 
 /// The caution for a file of which nothing was kept.
 pub(in crate::read) const NOTHING_CHECKED: &str =
     "Nothing in this text was checked: no value that a rule needs was found in it.";
 
-/// A [`Paste`] in the making.
+/// A builder for a [`Paste`], which the readers of the file formats write into.
 #[derive(Default)]
 pub(super) struct Reading {
     pub cluster: Cluster,
     pub unread_lines: Vec<usize>,
-    /// The number of Kafka's settings that are not kept.
+    /// The number of Kafka settings in the file that the advisor does not support.
     pub unknown_settings: usize,
     /// The file's name. While a part of it is read, such as a service, the path ends with that part.
     path: Option<String>,
@@ -38,7 +38,7 @@ pub(super) fn hash(text: &str) -> u64 {
     hasher.finish()
 }
 
-/// ` in line 7`, or nothing if the line is not known.
+/// Returns ` in line 7` for use in a message, or an empty string if `line` is 0 (unknown).
 pub(super) fn in_line(line: usize) -> String {
     if line == 0 {
         String::new()
@@ -47,7 +47,7 @@ pub(super) fn in_line(line: usize) -> String {
     }
 }
 
-/// The name as [`Role::settings`] has it.
+/// Returns the entry for `name` in [`Role::settings`], or `None` if the setting is not supported for that role.
 pub(super) fn kept_name(role: Role, name: &str) -> Option<&'static str> {
     role.settings().iter().copied().find(|known| *known == name)
 }
@@ -122,7 +122,7 @@ impl Reading {
         }
     }
 
-    /// Whether anything was taken.
+    /// Whether any broker, topic or client has been read from the file.
     pub(super) fn has_content(&self) -> bool {
         let brokers = &self.cluster.brokers;
         let has_brokers = brokers.is_declared || !brokers.named.is_empty() || !brokers.settings.is_empty();
@@ -130,7 +130,8 @@ impl Reading {
         has_brokers || has_clients || !self.cluster.topics.is_empty() || self.cluster.clients.iter().next().is_some()
     }
 
-    /// Checks the value of a kept setting. If it cannot be kept, a caution says so without the value.
+    /// Validates the value of a supported setting. If it is invalid or unresolved, returns `None` and adds a caution
+    /// that does not quote it.
     pub(super) fn value(
         &mut self,
         role: Role,
@@ -154,7 +155,7 @@ impl Reading {
         value
     }
 
-    /// Keeps a setting of the brokers or of a topic, or counts it as not known.
+    /// Stores `pair` in `settings` if `name` is supported for their role. Otherwise counts it as unknown.
     pub(super) fn keep(&mut self, settings: &mut Settings, name: &str, pair: &Pair) {
         match kept_name(settings.role, name) {
             Some(name) => settings.put(name, self.value(settings.role, name, pair, &settings.notation)),
@@ -162,7 +163,8 @@ impl Reading {
         }
     }
 
-    /// A count from 0 to `most`. `what` names it in the caution that anything else gives.
+    /// Parses a count from 0 to `most`. For any other value, returns `None` and adds a caution that calls the count
+    /// `what`.
     pub(super) fn count(&mut self, what: &str, pair: &Pair, most: u32) -> Option<u32> {
         let count = pair.value.parse().ok().filter(|count| *count <= most);
         if count.is_none() {

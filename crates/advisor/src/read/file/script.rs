@@ -21,9 +21,9 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     Some(Ok("a script that creates topics"))
 }
 
-/// Reads the topics that are there at the end of a script. Returns whether it creates any.
+/// Reads the topics that exist at the end of a script. Returns whether the script creates any.
 ///
-/// `line_in_file` turns a line of the script into one of its file.
+/// `line_in_file` maps a line number in the script to one in the enclosing file.
 pub(super) fn read_topics(
     script: &str,
     environment: &[Pair],
@@ -65,7 +65,7 @@ pub(super) fn read_topics(
     creates
 }
 
-/// The words behind the name of a tool.
+/// The arguments of one call of a Kafka tool.
 struct Options<'c> {
     words: Vec<&'c str>,
     line: usize,
@@ -107,7 +107,7 @@ impl<'c> Options<'c> {
         self.alter(&mut topic);
         let assignment = self.value("--replica-assignment");
         if let Some(first) = assignment.value.split(',').next().filter(|first| !first.is_empty()) {
-            // A variable stays as it is, so that it gets its caution.
+            // An unresolved variable is kept as it is, so that it triggers a caution.
             let count = |parts: usize| match assignment.is_unresolved() {
                 true => assignment.clone(),
                 false => Pair::new("", &parts.to_string(), self.line),
@@ -123,7 +123,7 @@ impl<'c> Options<'c> {
             topic.partitions = self.value("--partitions");
         }
         let list = |option| self.values(option).flat_map(|list| list.split(','));
-        // In such a list, a value with a comma has brackets. No rule needs one.
+        // In `--add-config`, a value with a comma is in brackets. No risk rule needs such a setting, so it is skipped.
         let added = list("--add-config").filter(|setting| !setting.contains('['));
         let settings = self.values("--config").chain(added);
         topic

@@ -1,4 +1,4 @@
-//! Kafka's processes as a file configures them, and the cluster that they make.
+//! The brokers and controllers that a file configures, and the cluster that they form.
 
 use super::key_path::is_plain_name;
 use super::pair::Pair;
@@ -10,28 +10,30 @@ use crate::cluster::{
 };
 use std::collections::BTreeSet;
 
-/// No file declares more nodes of one kind.
+/// The maximum number of nodes of one kind that a file may declare.
 pub(super) const MAX_NODES: u32 = 1_000;
-/// Controllers decide with these. All others are taken from the brokers.
+/// The settings that the controllers act on. All other settings are taken from the brokers.
 const OF_CONTROLLERS: [&str; 2] = ["broker.session.timeout.ms", "unclean.leader.election.enable"];
 
-/// One process, or several equal ones.
+/// A broker or controller process that a file configures, or several identical ones.
 #[derive(Debug, Clone)]
 pub(super) struct Server {
-    /// `None` if the file does not tell.
+    /// The number of identical processes, or `None` if the file does not say.
     pub replicas: Option<u32>,
     pub id: Option<NodeNumber>,
     pub rack: Option<String>,
     pub is_broker: bool,
     pub is_controller: bool,
     pub voters: Vec<NodeNumber>,
-    /// The hosts of its voters or its ZooKeeper. They only tell clusters apart, and are not kept.
+    /// The hosts of the node's quorum voters or ZooKeeper servers. They only serve to tell clusters apart, and are not
+    /// kept.
     pub coordinators: BTreeSet<String>,
     pub settings: Settings,
     pub version: Option<KafkaVersion>,
 }
 
-/// The version of a tag such as `3.6.1-debian-11`. Confluent's 7.7 has Kafka 3.7.
+/// Derives the Kafka version from an image tag such as `3.6.1-debian-11`, or returns `None` if the tag does not show
+/// it. Confluent Platform 7.7 has Kafka 3.7.
 pub(super) fn version(tag: &str, is_confluent: bool) -> Option<KafkaVersion> {
     let mut numbers = tag
         .trim_start_matches('v')
@@ -73,7 +75,7 @@ impl Server {
         server
     }
 
-    /// Takes a setting under Kafka's name.
+    /// Applies the value of `pair` to the Kafka setting `name`.
     pub(super) fn set(&mut self, name: &str, pair: &Pair, reading: &mut Reading) {
         let items = || pair.value.split(',').map(str::trim).filter(|item| !item.is_empty());
         match name {
@@ -100,7 +102,7 @@ impl Server {
         }
     }
 
-    /// Takes settings that the file writes in another way, which a cure for them has to follow.
+    /// Applies settings that the file writes in `notation`, and remembers that notation so that a remedy uses it too.
     pub(super) fn set_all(&mut self, pairs: &[Pair], notation: Notation, reading: &mut Reading) {
         self.settings.notation = notation;
         for pair in pairs {
@@ -112,7 +114,7 @@ impl Server {
         }
     }
 
-    /// Takes a number of replicas. Without one, the number stays as it is.
+    /// Sets the number of identical processes from `count`. Leaves it unchanged if `count` is absent.
     pub(super) fn set_replicas(&mut self, count: &Tree, reading: &mut Reading) {
         if count.exists() {
             let pair = interpolate(&Pair::new("", count.text(), count.line));
@@ -121,12 +123,12 @@ impl Server {
     }
 }
 
-/// Takes the file of one process. Its cluster has an unknown size.
+/// Records the configuration of a single process, from a file that does not declare the whole cluster.
 pub(super) fn describe_one(server: &Server, reading: &mut Reading) {
     describe_some(std::slice::from_ref(server), reading);
 }
 
-/// Takes what some processes of a cluster say.
+/// Records the configuration of some of a cluster's processes, from a file that does not declare the whole cluster.
 pub(super) fn describe_some(servers: &[Server], reading: &mut Reading) {
     let Some(first) = servers.first() else { return };
     reading.cluster.brokers.settings = common_settings(servers, reading);
@@ -151,7 +153,7 @@ pub(super) fn describe_some(servers: &[Server], reading: &mut Reading) {
     }
 }
 
-/// Takes all processes of a file that declares a cluster.
+/// Records a whole cluster from all the processes that a file declares.
 pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
     servers.retain(|server| server.replicas != Some(0));
     if servers.len() > MAX_NODES as usize {
@@ -240,7 +242,8 @@ fn name_brokers(servers: &[Server], reading: &mut Reading) {
     reading.cluster.brokers.named.extend(named);
 }
 
-/// Nodes are of one cluster if they share a voter or a ZooKeeper.
+/// Returns the nodes of the cluster with the most brokers. Nodes belong to one cluster if they share a voter or a
+/// ZooKeeper server.
 fn largest_cluster(servers: Vec<Server>, reading: &mut Reading) -> Vec<Server> {
     let mut clusters: Vec<Vec<Server>> = Vec::new();
     for server in servers {
@@ -314,7 +317,8 @@ fn common_settings(servers: &[Server], reading: &mut Reading) -> Settings {
     common
 }
 
-/// Larger is riskier: a longer wait, fewer copies, or a switch that gives up safety.
+/// Rates the risk of a setting's value. Larger is riskier: a longer timeout, fewer replicas, or a flag that gives up
+/// safety.
 fn risk(name: &str, value: &str) -> i64 {
     match value.parse::<i64>() {
         Ok(millis) if name.ends_with(".ms") => millis,
@@ -323,7 +327,7 @@ fn risk(name: &str, value: &str) -> i64 {
     }
 }
 
-/// Cautions that a part of the file can have more settings.
+/// Warns that `what`, which was not read, can contain more broker settings.
 pub(super) fn caution_unread(what: &str, line: usize, reading: &mut Reading) {
     reading.caution(format!(
         "{what}{} can set more for a broker. It was not read.",

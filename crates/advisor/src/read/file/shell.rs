@@ -1,24 +1,25 @@
-//! The commands of a shell script, as far as they follow from its text: with variables, `for` loops and functions.
+//! Works out the commands that a shell script would run, as far as its text shows. Handles variables, `for` loops and
+//! functions.
 //!
-//! A variable that is not known stays as it is, so a value with it gets its caution.
+//! An unknown variable is left unexpanded, so a value that contains it triggers a caution.
 
 use super::pair::Pair;
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Loops and functions multiply the work, so it has limits.
+/// The maximum total size of the expanded commands. Loops and functions multiply the work, so it needs a limit.
 const MAX_BYTES: usize = 2_000_000;
 const MAX_DEPTH: usize = 8;
 const LONGEST_COMMAND: usize = 50_000;
-/// The value of a variable that only a run of the script would show.
+/// The placeholder for a value that is only known when the script runs.
 const NOT_KNOWN: &str = "${}";
 
 fn pattern(text: &str) -> Regex {
     Regex::new(text).expect("the patterns are constants")
 }
 
-/// Words in front of a command that change nothing here.
+/// Matches words before a command that can be ignored, such as `then`, `export` or `sh -c`.
 static LEAD: LazyLock<Regex> = LazyLock::new(|| {
     pattern(concat!(
         r#"^(?:\s+|["'{]\s|(?:do|then|else|export|local|readonly|declare)(?: -\w+)?\s"#,
@@ -30,10 +31,11 @@ static FUNCTION: LazyLock<Regex> =
 static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| pattern(r#"^(\w+)=("[^"]*"|'[^']*'|\([^)]*\)|\S*)\s*"#));
 static VARIABLE: LazyLock<Regex> = LazyLock::new(|| pattern(r"\$(\w+)|\$\{(\w+)(?:\[[@*]\])?(?::?[-=]([^{}]*))?\}"));
 
-/// One command, and the line in which it begins, from 1.
+/// The line number (from 1) at which a command starts, and the command's text.
 pub(super) type Command = (usize, String);
 
-/// The commands of a script in the order of their run, without quotes. The flag says whether these are all.
+/// Returns the commands of a script in execution order, without quotes. The flag is false if a size or depth limit cut
+/// the list short.
 pub(super) fn commands(script: &str, environment: &[Pair]) -> (Vec<Command>, bool) {
     let statements = statements(script);
     let mut shell = Shell {
@@ -47,7 +49,7 @@ pub(super) fn commands(script: &str, environment: &[Pair]) -> (Vec<Command>, boo
     (shell.commands, !shell.is_cut)
 }
 
-/// Joins the lines that belong together, and divides them at `;`, `&` and `|`.
+/// Splits a script into statements: joins continued lines, then splits them at `;`, `&` and `|`.
 fn statements(script: &str) -> Vec<Command> {
     let (mut lines, mut is_open, mut is_in_array) = (Vec::<Command>::new(), false, false);
     for (number, line) in (1..).zip(script.lines()) {
@@ -55,7 +57,7 @@ fn statements(script: &str) -> Vec<Command> {
         if line.starts_with('#') {
             continue;
         }
-        // The shells of Windows continue a line with the last two.
+        // Windows shells continue a line with `^` or a backtick.
         let text = line.trim_end_matches(['\\', '^', '`']);
         match lines
             .last_mut()
@@ -89,7 +91,7 @@ struct Shell<'s> {
     variables: BTreeMap<String, String>,
     functions: BTreeMap<String, &'s [Command]>,
     commands: Vec<Command>,
-    /// The number of `if` and `case` around the present command.
+    /// The number of `if` and `case` blocks around the current command.
     branches: usize,
     bytes: usize,
     is_cut: bool,
@@ -121,7 +123,7 @@ impl<'s> Shell<'s> {
             match words[..] {
                 ["for", name, "in", ..] => {
                     let body = take_block(&mut ahead, &["for", "while", "until"], "done");
-                    // A command or a range gives values that are not known.
+                    // The values of a command substitution or a range are unknown.
                     let is_known = !plain.contains(['$', '`', '{', '*']);
                     for value in if is_known { &words[3..] } else { &[NOT_KNOWN] } {
                         self.variables.insert(name.to_owned(), (*value).to_owned());
@@ -147,11 +149,11 @@ impl<'s> Shell<'s> {
         }
     }
 
-    /// Takes the assignments at the start of a command, and returns the rest.
+    /// Applies the variable assignments at the start of a command, and returns the rest of it.
     fn assign<'t>(&mut self, mut text: &'t str) -> &'t str {
         while let Some(found) = ASSIGNMENT.captures(text) {
             let value = found[2].trim_matches(['(', ')']).replace(['"', '\''], "");
-            // Which branch is taken is not known.
+            // It is unknown which branch runs, so a value that changes inside one becomes unknown.
             let is_open = self.branches > 0 && self.variables.get(&found[1]).is_some_and(|old| *old != value);
             self.variables
                 .insert(found[1].to_owned(), if is_open { NOT_KNOWN.to_owned() } else { value });
@@ -181,7 +183,8 @@ impl<'s> Shell<'s> {
     }
 }
 
-/// Takes the commands up to the word that ends their block. Each of `opens` begins a block inside it.
+/// Removes the commands before the word `end` that closes the current block from `ahead`, and returns them. Each word
+/// in `opens` starts a nested block.
 fn take_block<'s>(ahead: &mut &'s [Command], opens: &[&str], end: &str) -> &'s [Command] {
     let mut depth = 1;
     let length = ahead.iter().position(|(_, text)| {

@@ -11,7 +11,8 @@ use crate::cluster::client_file::ClientStatement;
 use crate::cluster::profile::{ProfileExpression, ProfileRules};
 use crate::cluster::{Role, Syntax};
 
-/// The order in which `KafkaProperties` fills a client's map. Spring Cloud Stream has ranks below and above.
+/// The rank of `spring.kafka.properties.*`. The ranks follow the order in which `KafkaProperties` fills a client's map,
+/// and Spring Cloud Stream has ranks below and above.
 const COMMON_PROPERTIES: u8 = 10;
 const TYPED_KEY: u8 = 11;
 const OWN_PROPERTIES: u8 = 12;
@@ -27,7 +28,8 @@ enum Binding {
     DataSize,
 }
 
-/// The keys for kept settings in `spring-configuration-metadata.json` of Spring Boot 2.7.18, 3.5.6 and 4.0.0.
+/// Spring's typed keys for the supported settings, each with its role, Kafka's name and its type. From
+/// `spring-configuration-metadata.json` of Spring Boot 2.7.18, 3.5.6 and 4.0.0.
 const TYPED_KEYS: [(Role, &str, &str, Binding); 14] = [
     (Role::Producer, "acks", "acks", Binding::Text),
     (Role::Producer, "batch-size", "batch.size", Binding::DataSize),
@@ -141,7 +143,7 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
     }))
 }
 
-/// Spring reads YAML 1.1, where `10_000` is a number and `off` is false.
+/// Converts a YAML value as Spring does. Spring reads YAML 1.1, where `10_000` is a number and `off` is false.
 fn as_yaml_1_1(pair: &Pair, syntax: Syntax) -> Pair {
     let value = match pair.value.as_str() {
         _ if !matches!(syntax, Syntax::NestedYaml | Syntax::DottedYaml) => return pair.clone(),
@@ -153,7 +155,7 @@ fn as_yaml_1_1(pair: &Pair, syntax: Syntax) -> Pair {
     Pair { value, ..pair.clone() }
 }
 
-/// Whether the key is this one, or an item of it, as in `spring.profiles.active[0]`.
+/// Whether `path` is the key `words`, or a list item of it, as in `spring.profiles.active[0]`.
 fn is_list(path: KeyPath, words: &str) -> bool {
     path.after(words)
         .is_some_and(|rest| rest.map_key().bytes().all(|byte| byte.is_ascii_digit()))
@@ -216,7 +218,8 @@ fn read_profile_rules(file: &ApplicationFile, rules: &mut ProfileRules) {
     }
 }
 
-/// Reads a key below `spring.kafka`. The environment of a binder gives a `client`, and raises the ranks.
+/// Reads a key below `spring.kafka`. For a key in a binder's environment, `client` has the binder's name and key
+/// prefix, and `raise` is added to the rank.
 pub(super) fn read_kafka_key(
     path: KeyPath,
     pair: &Pair,
@@ -254,7 +257,8 @@ pub(super) fn read_kafka_key(
     }
 }
 
-/// The typed key has a default, and so it always wins (`findings/spring-drops-common-isolation-level.sh`).
+/// Warns that `spring.kafka.properties.isolation.level` has no effect: the typed key has a default, and so always wins
+/// (`findings/spring-drops-common-isolation-level.sh`).
 fn caution_of_isolation_level(pair: &Pair, facts: &mut ClientFacts) {
     facts.reading.caution(format!(
         "spring.kafka.properties.isolation.level{} does nothing: Spring Boot replaces it with its own default, \
@@ -279,7 +283,7 @@ fn read_typed_key(path: KeyPath, pair: &Pair, scope: &ClientScope, facts: &mut C
     facts.set(scope, name, &Pair { value, ..pair.clone() });
 }
 
-/// Cautions if a key that Spring does not have is one of Kafka's names. Any other key is the application's own.
+/// Warns if a key that Spring does not know matches a Kafka setting. Any other unknown key is the application's own.
 fn caution_if_meant(path: KeyPath, pair: &Pair, role: Role, facts: &mut ClientFacts) {
     let spelling = path.map_key();
     let typed = TYPED_KEYS
@@ -309,7 +313,7 @@ fn read_listener_key(path: KeyPath, pair: &Pair, scope: &ClientScope, facts: &mu
     }
 }
 
-/// The value as Spring gives it to Kafka. `None` leaves it as it is.
+/// Converts a value as Spring does before it passes it to Kafka. Returns `None` if the value should stay unchanged.
 fn convert(binding: Binding, value: &str) -> Option<String> {
     const SIZES: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
     const TIMES: [(&str, u64); 5] = [
@@ -330,7 +334,7 @@ fn convert(binding: Binding, value: &str) -> Option<String> {
             return Some(format!("{:.0}", seconds * 1_000.0));
         }
         Binding::Duration => (value.trim_start_matches("pt"), &TIMES[..]),
-        // Spring does not start with `64kb`.
+        // The unit is case-sensitive: Spring fails to start with `64kb`.
         Binding::DataSize => (written, &SIZES[..]),
     };
     let (number, unit) = amount.split_at(amount.find(|letter: char| !letter.is_ascii_digit())?);

@@ -1,4 +1,5 @@
-//! The Kafka binder of Spring Cloud Stream. The ranks are the order of its `BindingUtils.createProducerConfigs` (4.3).
+//! Reads the settings of Spring Cloud Stream's Kafka binder. Their precedence ranks follow the order in
+//! `BindingUtils.createProducerConfigs` (4.3).
 
 use super::application::ApplicationFile;
 use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope, client_name};
@@ -11,13 +12,14 @@ use crate::cluster::profile::ProfileExpression;
 use std::collections::{BTreeMap, BTreeSet};
 
 const BINDER_DEFAULT: u8 = 0;
-/// Below `spring.kafka.*`: `spring.kafka.producer.acks` wins over it.
+/// The rank of the binder's `required-acks`. It is below `spring.kafka.*`, so `spring.kafka.producer.acks` wins over
+/// it.
 const REQUIRED_ACKS: u8 = 1;
 const BINDER_CONFIGURATION: u8 = 20;
 const BINDER_PROPERTIES: u8 = 25;
 const DEFAULT_BINDING: u8 = 30;
 const BINDING: u8 = 35;
-/// What the environment of a named binder adds to a rank.
+/// The amount added to the rank of a setting in the environment of a named binder.
 const OF_NAMED_BINDER: u8 = 3;
 const STREAM: &str = "spring.cloud.stream";
 
@@ -29,13 +31,14 @@ pub(super) struct StreamBindings {
     /// Whether each named binder is one for Kafka.
     binders: BTreeMap<String, bool>,
     default_binder: Option<String>,
-    /// Whether the binder for Kafka Streams or RabbitMQ is there, too. Then a binding can belong to that.
+    /// Whether the file also uses the Kafka Streams or RabbitMQ binder, so that a binding may belong to that one.
     has_other_binder: bool,
     /// The bindings that have a key of the Kafka binder.
     of_kafka: BTreeSet<String>,
-    /// Whether the keys are variables. These only add to a file that is not known, so no default is certain.
+    /// Whether the keys are environment variables. Those only add to a file that was not pasted, so no default can be
+    /// assumed.
     has_variables: bool,
-    /// The conditions of each document that has a key of Spring Cloud Stream.
+    /// The profile conditions of each document that has a Spring Cloud Stream key.
     conditions: Vec<Vec<ProfileExpression>>,
 }
 
@@ -58,7 +61,7 @@ fn binder_scope(role: Role, binder: Option<(&str, &str)>, rank: u8) -> ClientSco
 }
 
 impl StreamBindings {
-    /// `None` if nothing shows that the file uses the Kafka binder.
+    /// Collects the bindings and binders of `file`. Returns `None` if nothing shows that it uses the Kafka binder.
     pub(super) fn from_file(file: &ApplicationFile) -> Option<Self> {
         let mut found = Self::default();
         let (mut has_kafka, mut has_boot_keys) = (false, false);
@@ -164,7 +167,7 @@ impl StreamBindings {
         let prefix = format!("{STREAM}.kafka.bindings.{binding}.{}.configuration.", role.name());
         let scope = ClientScope::named(role, binding, BINDING, prefix);
         if path.is("group") && role == Role::Consumer && !self.has_variables {
-            // A binding without a group begins at the end, as Kafka's consumer does.
+            // A binding with a group defaults to `earliest`. One without starts at the end, as Kafka's consumer does.
             let key = format!("{STREAM}.kafka.binder.consumer-properties.auto.offset.reset");
             let scope = ClientScope {
                 rank: BINDER_DEFAULT,
@@ -178,7 +181,8 @@ impl StreamBindings {
         }
     }
 
-    /// The binder sets `acks=1` unless something else does (`KafkaBinderConfigurationProperties.requiredAcks`).
+    /// Adds the binder's default `acks=1`, which applies unless another setting overrides it
+    /// (`KafkaBinderConfigurationProperties.requiredAcks`).
     pub(super) fn add_defaults(&self, facts: &mut ClientFacts) {
         let only_reads = !self.roles.is_empty() && self.roles.values().all(|role| *role == Role::Consumer);
         if only_reads || self.has_variables {
@@ -225,7 +229,7 @@ fn read_extension_key(path: KeyPath, pair: &Pair, scope: &ClientScope, facts: &m
     if let Some(name) = path.after("configuration") {
         return facts.pass_on(scope, &name.map_key(), pair);
     }
-    // These three count only if no map has Kafka's name. The start offset wins over all maps.
+    // The three producer keys only apply if no map sets Kafka's name for them. The start offset wins over all maps.
     let (name, rank) = match (scope.role, relaxed(&path.map_key()).as_str()) {
         (Role::Producer, "buffersize") => ("batch.size", scope.rank - DEFAULT_BINDING),
         (Role::Producer, "batchtimeout") => ("linger.ms", scope.rank - DEFAULT_BINDING),

@@ -1,4 +1,4 @@
-//! Storage in Kubernetes that does not outlive its pod.
+//! Warns about Kubernetes storage that does not outlive its pod.
 
 use super::container::Container;
 use super::reading::{Reading, in_line};
@@ -23,7 +23,7 @@ pub(super) fn check_strimzi(storage: &Tree, reading: &mut Reading) {
     }
 }
 
-/// Checks the values of a Helm chart for one kind of node.
+/// Warns if the Helm values for one kind of node disable persistence.
 pub(super) fn check_chart(values: &Tree, reading: &mut Reading) {
     let enabled = values.at("persistence.enabled");
     if enabled.is("false") {
@@ -31,7 +31,7 @@ pub(super) fn check_chart(values: &Tree, reading: &mut Reading) {
     }
 }
 
-/// Checks the volume of a broker's logs. `tree` is the entry of its `container` in the `pod`.
+/// Warns if a broker's log directory is on an `emptyDir` volume. `tree` is the entry of `container` in the `pod`.
 pub(super) fn check_pod(pod: &Tree, tree: &Tree, container: &Container, reading: &mut Reading) {
     let mut variables = container.variables.iter();
     let folders = variables.rfind(|pair| pair.key.ends_with("_LOG_DIRS") && !pair.is_unresolved());
@@ -46,7 +46,7 @@ pub(super) fn check_pod(pod: &Tree, tree: &Tree, container: &Container, reading:
         .items()
         .iter()
         .map(|mount| (mount.get("mountPath").text().trim_end_matches('/').to_owned(), mount));
-    // A mount hides those above it.
+    // The deepest mount hides those above it.
     let Some((_, mount)) = paths
         .filter(|(path, _)| has_logs(path))
         .max_by_key(|(path, _)| path.len())

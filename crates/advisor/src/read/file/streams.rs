@@ -1,21 +1,23 @@
-//! Kafka Streams, alone or in a framework. Its settings are named as not read, but for the copies of its topics.
+//! Recognises Kafka Streams, alone or in a framework. Its settings are reported as not read, except for the replication
+//! factor of its internal topics.
 
 use super::key_path::relaxed;
 use super::pair::Pair;
 use super::reading::{Reading, in_line};
 use super::{Verdict, placeholder};
 
-/// Only Kafka Streams has these names. They are in relaxed spelling.
+/// Setting names that only Kafka Streams has, in lower case and without separators.
 const OWN_NAMES: [&str; 3] = ["applicationid", "numstreamthreads", "processingguarantee"];
 
-/// Adds what there is to say about Kafka Streams. `verdict` is that of the readers of clients.
+/// Adds the remarks and cautions about Kafka Streams if the file configures it. `verdict` is the result of the readers
+/// of client settings.
 pub(super) fn read(documents: &[Vec<Pair>], verdict: Verdict, reading: &mut Reading) -> Verdict {
     let keys: Vec<(String, &Pair)> = documents
         .iter()
         .flatten()
         .map(|pair| (relaxed(&pair.key), pair))
         .collect();
-    // The package of its classes is in the name of a logger, too.
+    // The package `org.apache.kafka.streams` also appears in logger names, which do not count.
     let is_of_framework = |key: &str| key.contains("kafkastreams") && !key.contains("orgapache");
     let has_clients = matches!(verdict, Some(Ok(_)));
     let prefix = keys.iter().filter(|_| has_clients).find_map(|(key, _)| {

@@ -14,7 +14,7 @@ use hcl_edit::structure::{Body, Structure};
 use hcl_edit::{Decorate, Span};
 use std::collections::BTreeMap;
 
-/// Stands for a value that is no literal.
+/// The placeholder for a value that is not a literal.
 const EXPRESSION: &str = "${}";
 
 pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
@@ -110,7 +110,7 @@ fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
         ));
     }
     if kind == "confluent_kafka_topic" {
-        // The resource has no key for the copies.
+        // The resource has no key for the replication factor.
         topic.copies = Pair::new("", "3", 0);
         if !topic.settings.iter().any(|pair| pair.key == "min.insync.replicas") && !settings.is(EXPRESSION) {
             topic.settings.push(Pair::from_default("min.insync.replicas", "2"));
@@ -131,11 +131,12 @@ fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
     );
 }
 
-/// Turns the parser's values into trees with lines.
+/// Converts the HCL parser's values into trees with line numbers, and resolves variables and locals.
 struct Module {
-    /// The place of each line but the first.
+    /// The byte offset at which each line starts, except the first.
     line_starts: Vec<usize>,
-    /// The defaults of variables and the locals, by the names that refer to them: `var.copies`, `local.config`.
+    /// The locals and the defaults of variables, keyed by the names that refer to them, such as `var.replicas` or
+    /// `local.config`.
     values: BTreeMap<String, Tree>,
 }
 

@@ -9,7 +9,7 @@ use partitura_engine::wire::check_topic_name;
 
 const MAX_PARTITIONS: u32 = 200_000;
 
-/// A topic as a file has it. A count that is empty or -1 is left to the brokers.
+/// A topic as a file declares it, not yet validated. An empty count or -1 means the brokers' default.
 pub(super) struct DeclaredTopic {
     pub name: Pair,
     pub partitions: Pair,
@@ -68,7 +68,7 @@ impl DeclaredTopic {
     }
 }
 
-/// Reads `name:partitions:copies,…` of `KAFKA_CREATE_TOPICS`.
+/// Reads the topics in `KAFKA_CREATE_TOPICS`, written as `name:partitions:replicas,…`.
 pub(super) fn read_list(list: &Pair, reading: &mut Reading) {
     for item in list
         .value

@@ -1,15 +1,16 @@
-//! A document of YAML, JSON or HCL. Each scalar stays the text that the file has.
+//! A parsed YAML, JSON or HCL document. Each scalar is kept as the text that the file has.
 
 use super::pair::Pair;
 use std::rc::Rc;
 
-/// No key of interest is longer. Pairs repeat their path, so this bounds their memory.
+/// The maximum length of a key path, in bytes. No relevant key is longer, and each pair stores its whole path, so this
+/// bounds their memory.
 const LONGEST_PATH: usize = 300;
 
-/// A value with its line. A clone shares the content, so an alias costs nothing.
+/// A value in a parsed document, with its line number. A clone shares the content, so a YAML alias costs nothing.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Tree {
-    /// From 1. It is 0 if the syntax has no lines.
+    /// The line number, from 1, or 0 if the parser gives none.
     pub line: usize,
     pub content: TreeContent,
 }
@@ -41,13 +42,13 @@ impl Tree {
         Self { line: 0, content }
     }
 
-    /// The value of a key. It is null if there is none.
+    /// Returns the value of `key`, or a null tree if there is none.
     pub(super) fn get(&self, key: &str) -> Tree {
         let entry = self.entries().rfind(|(known, _)| *known == key);
         entry.map(|(_, value)| value.clone()).unwrap_or_default()
     }
 
-    /// The value below several keys, as in `spec.kafka.config`.
+    /// Returns the value at a dotted path such as `spec.kafka.config`, or a null tree if there is none.
     pub(super) fn at(&self, path: &str) -> Tree {
         path.split_terminator('.').fold(self.clone(), |tree, key| tree.get(key))
     }
@@ -96,7 +97,7 @@ impl Tree {
         }
     }
 
-    /// All scalars with their paths. A list of scalars is one value with commas.
+    /// Flattens the tree into pairs of a dotted path and a scalar. A list of scalars becomes one comma-separated value.
     pub(super) fn pairs(&self) -> Vec<Pair> {
         let mut pairs = Vec::new();
         self.entries().for_each(|(key, value)| value.flatten(key, &mut pairs));

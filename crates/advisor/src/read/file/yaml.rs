@@ -9,13 +9,15 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 const MAX_LEVELS: usize = 64;
-/// The bytes of all scalars, and [`VALUE_WEIGHT`] for each value, after all aliases are replaced.
+/// The maximum size of the parsed YAML once all aliases are expanded: the bytes of all scalars, plus [`VALUE_WEIGHT`]
+/// for each value.
 const MAX_WEIGHT: usize = 24_000_000;
 const VALUE_WEIGHT: usize = 32;
-/// The parser reads at most this many bytes again after repairs.
+/// The maximum total number of bytes that are parsed again after repairs of the indentation.
 const MAX_REPAIRED_BYTES: usize = 2_000_000;
 
-/// Maven replaces `@project.version@` before Spring reads the file. It is no valid YAML until then.
+/// Matches a token such as `@project.version@`. Maven replaces it before Spring reads the file, which is not valid YAML
+/// until then.
 static MAVEN_TOKEN: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"([:-] +)@[\w.-]+@").expect("a valid pattern"));
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,7 +70,7 @@ pub(super) fn form(text: &str) -> Form {
     }
 }
 
-/// Whether a key shows that this is a file of ours, even if it cannot be parsed.
+/// Whether a key shows that the text is one of the supported YAML formats, even if it cannot be parsed.
 pub(super) fn has_known_key(text: &str) -> bool {
     const KEYS: [&str; 10] = [
         "spring",
@@ -86,7 +88,7 @@ pub(super) fn has_known_key(text: &str) -> bool {
     keys.any(|(key, _)| KEYS.contains(&key.split('.').next().unwrap_or(key)))
 }
 
-/// The documents of a text.
+/// Parses a YAML text into its documents. Fails if the text is invalid, too large or nested too deeply.
 pub(super) fn parse(text: &str) -> Result<Vec<Tree>, YamlError> {
     let mut text = match text.contains(" @") {
         true => MAVEN_TOKEN.replace_all(text, "$1$${maven}").into_owned(),
@@ -96,8 +98,8 @@ pub(super) fn parse(text: &str) -> Result<Vec<Tree>, YamlError> {
         Ok(documents) => return Ok(documents),
         Err(error) => error,
     };
-    // Compose, Kubernetes and Spring take the further lines of a quoted text or of `[…]` at any indentation. The
-    // standard does not, so such lines are moved to the right.
+    // Compose, Kubernetes and Spring accept continuation lines of a quoted string or of `[…]` at any indentation. The
+    // YAML standard does not, so such lines are indented further.
     let mut broken = first_error.badly_indented_line();
     for _ in 0..(MAX_REPAIRED_BYTES / text.len().max(1)).min(200) {
         let Some(start) = broken.and_then(|line| line_to_move(&text, line)) else {
@@ -112,7 +114,8 @@ pub(super) fn parse(text: &str) -> Result<Vec<Tree>, YamlError> {
     Err(first_error)
 }
 
-/// The place of the line that an error means. For a quoted text, the parser names the line in which that begins.
+/// Returns the byte offset of the line to indent for an error at `line`. For a quoted string, the parser reports the
+/// line where the string starts.
 fn line_to_move(text: &str, line: usize) -> Option<usize> {
     let mut lines = text.split_inclusive('\n');
     let mut start: usize = lines.by_ref().take(line.saturating_sub(1)).map(str::len).sum();
@@ -136,7 +139,8 @@ impl YamlError {
         }
     }
 
-    /// The parser's own message is left out, because it can quote a secret.
+    /// Turns the error into a refusal for the user. The parser's own message is left out, because it can quote a
+    /// secret.
     pub(super) fn refusal(&self, text: &str) -> Refusal {
         let is_template = |line: &str| {
             let value = entry(line).map_or(line.trim_start_matches([' ', '-']), |(_, rest)| rest);
@@ -161,7 +165,7 @@ impl YamlError {
     }
 }
 
-/// A finished value, with what an alias of it would add.
+/// A parsed value, with the size and the nesting depth that an alias of it would add.
 #[derive(Clone)]
 struct Measured {
     tree: Tree,
@@ -169,7 +173,7 @@ struct Measured {
     levels: usize,
 }
 
-/// A list or a map whose end has not come yet.
+/// A list or a map that is still being parsed.
 struct OpenCollection {
     is_map: bool,
     anchor: usize,

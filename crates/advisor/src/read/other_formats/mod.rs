@@ -1,4 +1,5 @@
-//! Formats that are known and not read. Each is refused by its name, with a command whose output would do.
+//! Formats that are recognised but not supported. The refusal names the format, and suggests a command whose output can
+//! be read instead.
 
 mod texts;
 mod tools;
@@ -10,28 +11,28 @@ use std::sync::OnceLock;
 use texts::OTHER_TEXTS;
 use tools::OTHER_TOOLS;
 
-/// The start of a text that is searched, in lines, and in characters of each line.
+/// The number of non-empty lines at the start of a text that are searched. `LINE_CHARS` limits the length of each.
 const START_LINES: usize = 80;
 const LINE_CHARS: usize = 300;
 
 struct OtherFormat {
-    /// As it follows *This is*.
+    /// The format's name, worded to follow *This is*.
     name: &'static str,
-    /// Sentences that say why it is not read, or what to do. Often there are none.
+    /// Sentences that say why the format is not read, or what to do instead. Often empty.
     advice: &'static str,
-    /// Empty if no command would do.
+    /// A command whose output the user can paste instead. Empty if there is none.
     command: &'static str,
-    /// Regular expressions. It is enough that one of the first lines has one of them.
+    /// Regular expressions that identify the format. A single match in one of the first lines is enough.
     patterns: &'static [&'static str],
 }
 
-/// Refuses the output of a tool that is not read.
+/// Returns a refusal if `text` is the output of a known but unsupported tool.
 pub(super) fn other_tool(text: &str) -> Option<Refusal> {
     static PATTERNS: OnceLock<Vec<Regex>> = OnceLock::new();
     refuse(text, OTHER_TOOLS, &PATTERNS)
 }
 
-/// Refuses a log, a program or a list.
+/// Returns a refusal if `text` is another known but unsupported format, such as a log, a program or a list.
 pub(super) fn other_text(text: &str) -> Option<Refusal> {
     static PATTERNS: OnceLock<Vec<Regex>> = OnceLock::new();
     refuse(text, OTHER_TEXTS, &PATTERNS)
@@ -65,14 +66,15 @@ fn is_table(text: &str) -> bool {
     })
 }
 
-/// The line of the first mistake in a text that begins like an object of JSON.
+/// Returns the line of the first syntax error, if `text` starts like a JSON object but is invalid.
 fn broken_json_line(text: &str) -> Option<usize> {
     text.trim_start().strip_prefix('{')?.trim_start().strip_prefix('"')?;
     let mut values = serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>();
     values.find_map(Result::err).map(|error| error.line())
 }
 
-/// Refuses a text of which nothing is known. If it may have keys, the refusal says how to show that.
+/// Returns the refusal for a text in an unknown format. If the text may contain record keys, the refusal says how to
+/// mark them.
 pub(super) fn unknown(text: &str) -> Refusal {
     if let Some(line) = broken_json_line(text) {
         return Refusal::new(format!("This begins like JSON, but is not valid: see line {line}."));

@@ -1,9 +1,10 @@
-//! Logs, programs and lists.
+//! Patterns that recognise unsupported texts, such as logs, programs and lists.
 
 use super::OtherFormat;
 use crate::read::commands::{BROKER_SETTINGS, CLIENT_SETTINGS, GROUPS, STRIMZI, TOPICS};
 
-/// The first that fits counts. These texts can have settings, so they are refused only if none was found.
+/// Unsupported kinds of text, of which the first match wins. These texts can contain settings, so they are only refused
+/// if none was found.
 pub(super) const OTHER_TEXTS: &[OtherFormat] = &[
     OtherFormat {
         name: "a table of kubectl get",

@@ -1,9 +1,10 @@
-//! Outputs of tools that are not read.
+//! Patterns that recognise the output of unsupported tools.
 
 use super::OtherFormat;
 use crate::read::commands::{GROUPS, STRIMZI, TOPICS};
 
-/// The first that fits counts. No file of settings has one of these patterns.
+/// The outputs of unsupported tools, of which the first match wins. No configuration file matches any of these
+/// patterns.
 pub(super) const OTHER_TOOLS: &[OtherFormat] = &[
     OtherFormat {
         name: "the output of kafka_exporter",

@@ -17,7 +17,7 @@ const KAFKA_TOOLS: [&str; 12] = [
     "run-class",
 ];
 const OTHER_TOOLS: [&str; 4] = ["rpk", "kafkactl", "kcat", "kafkacat"];
-/// The options of rpk and kafkactl without a value. The word behind any other option can be a password.
+/// The options of rpk and kafkactl that take no value. The word after any other option could be a password.
 const SWITCHES: [&str; 10] = ["-a", "-c", "-d", "-i", "-l", "-p", "-s", "-t", "--all", "--summary"];
 const MAX_BYTES: usize = 4000;
 const MAX_SECONDS: u32 = 7 * 24 * 3600;
@@ -25,15 +25,15 @@ const MAX_SECONDS: u32 = 7 * 24 * 3600;
 /// A command of a known tool.
 #[derive(Default)]
 pub(super) struct Command {
-    /// The tool without its path and its ending, such as `kafka-topics`.
+    /// The tool's name without its path and extension, such as `kafka-topics`.
     tool: String,
     arguments: Vec<String>,
-    /// Whether its last line ends in a backslash.
+    /// Whether the command's last line ends in a backslash, so that the next line continues it.
     is_open: bool,
 }
 
 impl Command {
-    /// Finds a command behind a prompt, `docker exec` or `kubectl exec`.
+    /// Finds a command of a known tool in `line`, even after a prompt, `docker exec` or `kubectl exec`.
     pub(super) fn parse(line: &str) -> Option<Self> {
         if line.len() > MAX_BYTES || !line.contains("kafka") && !line.contains("rpk") && !line.contains("kcat") {
             return None;
@@ -66,7 +66,7 @@ impl Command {
         Some(command)
     }
 
-    /// Adds the next line of a command that has several. Returns whether the line is one.
+    /// Appends `line` if it continues a multi-line command, and returns whether it did.
     pub(super) fn continue_with(&mut self, line: &str) -> bool {
         let is_next = std::mem::take(&mut self.is_open) && line.len() <= MAX_BYTES && self.arguments.len() < MAX_BYTES;
         if is_next {
@@ -103,7 +103,8 @@ impl Command {
         Some(&pair[1])
     }
 
-    /// The one thing that rpk or kafkactl describes, if it is of this kind.
+    /// Returns the name of the resource that an rpk or kafkactl command describes, if it is of one of `kinds`. `None`
+    /// unless the command names exactly one.
     fn described(&self, kinds: &[&str]) -> Option<&str> {
         let is_kind = |word: &String| kinds.contains(&word.as_str());
         let mut pairs = self.arguments.windows(2);

@@ -7,18 +7,18 @@ use crate::cluster::{Controllers, NodeNumber, Notation, Quota, Role, Settings, T
 
 const TOOL: &str = "kafka-configs";
 
-/// The settings under one title.
+/// The settings that `kafka-configs --describe` lists under one heading.
 pub(super) struct ConfigList {
     owner: Owner,
-    /// Whether it has the defaults, too (`--all`).
+    /// Whether the list includes the defaults (`--all`).
     has_defaults: bool,
-    /// Whether its last line ends in the middle of the synonyms.
+    /// Whether the last line was wrapped in the middle of its synonyms.
     is_wrapped: bool,
 }
 
 enum Owner {
     Topic(Topic),
-    /// One broker, or all of them.
+    /// The broker with this id, or all brokers for `None`.
     Brokers(Option<NodeNumber>, Settings),
     /// A group, a logger, or a user.
     Other,
@@ -83,7 +83,7 @@ impl ConfigList {
     pub(super) fn close(self, found: &mut Found) {
         match self.owner {
             Owner::Topic(mut topic) => {
-                // A person often pastes only some lines of the long list.
+                // Users often paste only some lines of the long list.
                 topic.has_all_settings = self.has_defaults && topic.settings.knows_replication();
                 found.topics.add_topic(topic);
             }
@@ -121,7 +121,7 @@ impl<'a> Reader<'a> {
             list.is_wrapped = !body.ends_with('}');
             return true;
         }
-        // Settings of a client can follow in the same paste. They are not indented.
+        // A client's settings can follow in the same paste, but they are not indented.
         let name = body.trim_ascii_start().split_once('=').map(|(name, _)| name);
         let is_indented = body.starts_with([' ', '\t']) && name.is_some_and(|name| !name.contains(' '));
         let is_of_topic =
@@ -191,7 +191,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Returns whether there is a quota of bytes.
+/// Records the producer and consumer byte-rate quotas of `entity`. Returns whether there were any.
 fn add_quotas(entity: &str, quotas: &str, found: &mut Found) -> bool {
     let quota = |pair: &str| {
         let (role, rate) = match pair.trim().split_once('=')? {

@@ -1,7 +1,7 @@
-//! `kafka-topics --describe`, from Kafka 0.8 to 4.4 and from Confluent Platform.
+//! Parses the output of `kafka-topics --describe`, from Kafka 0.8 to 4.4 and from Confluent Platform.
 //!
-//! A large paste has 20,000 of these lines, so a line is scanned once, and only its lists are allocated. A value
-//! ends where the next label begins. So it does not matter what has become of the tabs.
+//! A large paste has 20,000 of these lines, so each line is scanned once and only its lists are allocated. A value ends
+//! where the next label begins, so it does not matter whether the tabs survived the paste.
 
 use super::found::Found;
 use super::lines::{Line, Prefix};
@@ -33,7 +33,7 @@ enum Label {
     Other,
 }
 
-/// A label that ends in another one comes before it.
+/// The labels that the tool prints. The first match wins, so `LastKnownElr` must come before its suffix `Elr`.
 const LABELS: [(&str, Label); 21] = [
     ("Topic", Label::Topic),
     ("Partition", Label::Partition),
@@ -67,7 +67,8 @@ struct Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    /// Reads the first entry of a text that begins with a label. Returns the rest, because a web page can join lines.
+    /// Parses the first entry of `text`, which begins with a label. Also returns the remaining text, because a web page
+    /// can join lines.
     fn parse(text: &'a str) -> (Self, &'a str) {
         let mut entry = Self::default();
         let mut open: Option<(Label, usize)> = None;
@@ -111,7 +112,7 @@ impl<'a> Entry<'a> {
         self.has(Label::Isr) || self.has(Label::Configs)
     }
 
-    /// Whether it is from the tool. A log or a YAML file can have the words `topic:` and `partition:`, too.
+    /// Whether the entry comes from `kafka-topics`. A log or a YAML file can contain `topic:` and `partition:`, too.
     fn is_from_tool(&self) -> bool {
         let is_number = |label| {
             self.get(label)
@@ -122,7 +123,8 @@ impl<'a> Entry<'a> {
                 && (self.has(Label::TopicId) && !self.has(Label::Partition) || self.has(Label::PartitionCount))
     }
 
-    /// A list that most lines lack.
+    /// Parses a list of brokers that most lines lack, such as the ELR. Returns an empty list if it is absent, and
+    /// `None` if it is malformed.
     fn optional_nodes(&self, label: Label) -> Option<Vec<NodeNumber>> {
         match self.get(label) {
             None | Some("" | "N/A") => Some(Vec::new()),
@@ -145,7 +147,7 @@ fn label_at_end(text: &str) -> Option<(usize, Label)> {
         .map(|(name, label)| (name.len(), *label))
 }
 
-/// Where the first entry of a line begins.
+/// Returns the byte index at which the first entry of `line` begins.
 fn entry_start(line: &str) -> Option<usize> {
     let indent = line.len() - line.trim_ascii_start().len();
     if line[indent..].starts_with("Topic:") {
@@ -164,12 +166,12 @@ fn without_comment(value: &str) -> &str {
         .count();
     let (list, rest) = value.split_at(length);
     let is_apart = list.is_empty() || list.ends_with([' ', '\t']);
-    // Dots and these signs show where a program has cut the line.
+    // Dots, `>` and `$` show where a program has truncated the line.
     let is_comment = is_apart && !rest.starts_with(['.', '…', '>', '$']) || rest.starts_with(['"', '\'', '*']);
     if is_comment { list.trim_ascii_end() } else { value }
 }
 
-/// Whether a line has only numbers and pieces of labels, as the end of a wrapped line of a partition does.
+/// Whether `line` has only numbers and fragments of labels, like the tail of a wrapped partition line.
 fn is_end_of_partition(line: &str) -> bool {
     let is_piece = |word: &str| LABELS.iter().any(|(name, _)| name.contains(word)) || "N/A true".contains(word);
     let mut words = line.split(|char: char| char.is_ascii_digit() || ",: \t".contains(char));
@@ -177,7 +179,8 @@ fn is_end_of_partition(line: &str) -> bool {
 }
 
 impl<'a> Reader<'a> {
-    /// Reads a line of `kafka-topics --describe`, with the lines into which a terminal has wrapped it.
+    /// Reads a line of `kafka-topics --describe` with its continuation lines, if a terminal has wrapped it. Returns
+    /// whether the line is from that tool.
     pub(super) fn read_describe(&mut self, line: &'a Line<'a>) -> bool {
         let Some(start) = entry_start(&line.text) else {
             return false;
@@ -229,15 +232,15 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Whether the tool has asked ZooKeeper, which has only the topic's own settings. The format does not show that.
-    /// An old output without its command is taken to be made like the others in the text.
+    /// Whether the tool queried ZooKeeper, which stores only a topic's overrides. The format does not show this, so an
+    /// old output without its command counts as such if `--zookeeper` appears anywhere in the paste.
     fn is_from_zookeeper(&self, entry: &Entry) -> bool {
         let may_be = !self.command.has("--bootstrap-server") && !entry.has(Label::TopicId);
         self.command.has("--zookeeper")
             || may_be && *self.names_zookeeper.get_or_init(|| self.text.contains("--zookeeper"))
     }
 
-    /// The next lines, as far as they are the rest of this one.
+    /// Returns the following lines that continue `text` because a terminal has wrapped it.
     fn wrapped_pieces(&self, prefix: Prefix, text: &str, entry: &Entry) -> Vec<&'a str> {
         let begins_entry =
             |line: &Line| line.text.trim_ascii_start().starts_with("Topic:") || line.text.contains("Topic:");
@@ -353,7 +356,8 @@ fn add_topic(entry: &Entry, is_from_zookeeper: bool, found: &mut Found) -> Optio
     Some(())
 }
 
-/// Reads `a=1,b=x,y`, in which a value can have commas. Returns whether the list is whole.
+/// Reads `a=1,b=x,y`, in which a value can have commas. Returns whether the list is complete and its values are
+/// readable.
 fn read_settings(list: &str, origin: ValueOrigin, topic: &mut Topic, found: &mut Found) -> bool {
     let mut is_whole = !list.ends_with([',', '.', '…', '>', '$']);
     for piece in list.split([',', ' ', '\t']) {
@@ -372,7 +376,8 @@ fn read_settings(list: &str, origin: ValueOrigin, topic: &mut Topic, found: &mut
     is_whole && (last.contains('=') || is_value(last))
 }
 
-/// The widths of the lines of a describe. A pager cuts all long lines in one column, and leaves no other sign.
+/// Tracks the widest lines of `kafka-topics --describe` to detect truncation. A pager cuts all long lines at the same
+/// column and leaves no other trace.
 #[derive(Default)]
 pub(super) struct LineWidths {
     widest: usize,
@@ -380,7 +385,7 @@ pub(super) struct LineWidths {
     has_short_isr: bool,
     /// Whether the line of a topic is among the widest.
     has_topic: bool,
-    /// Whether the last line of a partition had columns behind its ISR.
+    /// Whether the previous partition line had columns after its ISR.
     has_more_columns: bool,
 }
 

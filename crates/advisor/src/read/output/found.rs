@@ -1,4 +1,4 @@
-//! What the outputs in one paste have said so far, and the [`Paste`] that follows from it.
+//! Collects the data from all tool outputs in one paste, and builds the [`Paste`] from it.
 
 use super::describe::LineWidths;
 use super::group_readings::GroupReadings;
@@ -10,31 +10,31 @@ use crate::read::{Paste, Refusal, commands};
 use partitura_format::listed;
 use std::collections::BTreeSet;
 
-/// The name of a topic that neither the output nor its command names.
+/// The placeholder name for a topic that neither the output nor its command names.
 const NAMELESS_TOPIC: &str = "topic";
-/// A caution names no more lines than this.
+/// The maximum number of line numbers that one warning lists.
 const MAX_NAMED_LINES: usize = 5;
 
-/// All that the outputs have said.
+/// The data parsed so far from the tool outputs in a paste.
 #[derive(Default)]
 pub(super) struct Found {
-    /// All but the topics and the groups.
+    /// The cluster without its topics and groups, which `finish` adds.
     pub(super) cluster: Cluster,
     pub(super) topics: TopicDrafts,
     pub(super) groups: GroupReadings,
     pub(super) plans: Plans,
     pub(super) widths: LineWidths,
-    /// The seconds of the last `sleep`.
+    /// The duration of the last `sleep` command in the paste.
     pub(super) seconds: Option<u32>,
     /// The brokers with a replica that a tool calls offline.
     pub(super) offline: BTreeSet<NodeNumber>,
     /// The brokers that run, if a tool has listed all of them.
     pub(super) running: Option<BTreeSet<NodeNumber>>,
-    /// Whether a describe has followed that list.
+    /// Whether output of `kafka-topics --describe` came after the list in `running`.
     pub(super) is_running_outdated: bool,
-    /// Whether the line that is being read is a comment. A file of settings can quote an output there.
+    /// Whether the current line is a comment. A configuration file can quote tool output in its comments.
     pub(super) is_in_comment: bool,
-    /// The first table that says nothing of use.
+    /// A description of the first table that was recognised but skipped as useless.
     pub(super) left_out: Option<&'static str>,
     /// The tools of which something was read, in order.
     tools: Vec<&'static str>,
@@ -47,21 +47,21 @@ pub(super) struct Found {
 }
 
 impl Found {
-    /// Notes that something of this tool was read.
+    /// Records that output of `tool` was read successfully.
     pub(super) fn read_from(&mut self, tool: &'static str) {
         if !self.tools.contains(&tool) {
             self.tools.push(tool);
         }
     }
 
-    /// Notes that the text is from this tool, even if nothing of it can be read.
+    /// Records that the text comes from `tool`, even if none of it can be read.
     pub(super) fn saw(&mut self, tool: &'static str) {
         if !self.is_in_comment {
             self.seen_tool.get_or_insert(tool);
         }
     }
 
-    /// Notes a line of this tool that cannot be read.
+    /// Records that line number `line` comes from `tool` but cannot be read.
     pub(super) fn damaged(&mut self, tool: &'static str, line: usize) {
         self.saw(tool);
         self.unread_lines.push(line);
@@ -81,7 +81,7 @@ impl Found {
         }
     }
 
-    /// Keeps a setting of a topic, if it is one of those that count.
+    /// Stores a setting in `settings`, if the advisor uses it. Returns `false` if the value is invalid.
     pub(super) fn set(&mut self, settings: &mut Settings, name: &str, value: &str, origin: ValueOrigin) -> bool {
         let Err(NotKept::WrongValue(name)) = settings.set(name, name, value, origin) else {
             return true;
@@ -93,7 +93,8 @@ impl Found {
         false
     }
 
-    /// The topic that an output without a name is about. `named` is the one in its command.
+    /// Returns the topic for an output that names none: the current topic, else `named` from the command line, else a
+    /// placeholder.
     pub(super) fn topic_name(&mut self, named: Option<&str>) -> String {
         self.topics
             .current_name()
@@ -102,14 +103,15 @@ impl Found {
             .to_owned()
     }
 
-    /// Says so if a topic has got its name from [`Found::topic_name`] alone.
+    /// Adds a remark for the user if `topic` is the placeholder name from [`Found::topic_name`].
     pub(super) fn remark_if_nameless(&mut self, topic: &str) {
         if topic == NAMELESS_TOPIC {
             self.remark("The output does not name its topic, so it is called “topic”. Paste its command, too.");
         }
     }
 
-    /// Adds the partition of a line. An ISR that is missing, or lacks the leader, is cut off, and is left out.
+    /// Adds the partition from one line of output. An ISR that lacks the leader counts as truncated and is dropped. A
+    /// missing or dropped ISR leads to a warning.
     pub(super) fn add_partition(&mut self, tool: &'static str, line: usize, topic: &str, mut partition: Partition) {
         let has_leader = |isr: &Vec<NodeNumber>| match partition.leader {
             Leader::Broker(leader) => isr.contains(&leader),
@@ -124,7 +126,8 @@ impl Found {
         }
     }
 
-    /// Adds the partition of a tool that prints no ISR.
+    /// Adds a partition without checking its ISR, as needed for a tool that prints none. Returns `false` if the
+    /// partition is invalid.
     pub(super) fn add_partition_as_it_is(
         &mut self,
         tool: &'static str,
@@ -145,7 +148,8 @@ impl Found {
         is_added
     }
 
-    /// `None` if no line was from a tool.
+    /// Builds the parsed paste. Returns a `Refusal` if a tool was recognised but nothing usable was read, and `None` if
+    /// no line came from a tool.
     pub(super) fn finish(mut self) -> Option<Result<Paste, Refusal>> {
         let proposed_brokers = self.plans.proposed_brokers();
         std::mem::take(&mut self.plans).add_to(&mut self);

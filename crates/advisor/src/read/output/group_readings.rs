@@ -1,31 +1,33 @@
-//! The readings of consumer groups in a paste, while their rows come in.
+//! Collects the readings of consumer groups in a paste, row by row. A reading is what one run of a tool reports about
+//! one group.
 
 use super::found::Found;
 use crate::cluster::{Group, GroupState, PartitionOffsets};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The readings of all groups.
+/// The readings of all consumer groups in a paste, one for each group and run of a tool.
 #[derive(Default)]
 pub(super) struct GroupReadings {
     open: BTreeMap<String, GroupReading>,
     closed: Vec<GroupReading>,
-    /// The group that the last summary or notice has named. Some tables have no column for it.
+    /// The group named by the last rpk summary or by a notice such as "has no active members". Some tables have no
+    /// group column.
     pub(super) last_named: Option<String>,
 }
 
 /// What one run of a tool says about one group.
 #[derive(Default)]
 pub(super) struct GroupReading {
-    /// The name and the offsets.
+    /// The group, with only its name and offsets filled in.
     group: Group,
     pub(super) state: Option<GroupState>,
     /// The number of members that the tool states.
     pub(super) member_count: Option<u32>,
-    /// The number of each member that a row names. The ids end with this reading.
+    /// Maps each member id in the rows to a number from 1. The ids are discarded when the reading is finished.
     numbers: BTreeMap<String, u32>,
-    /// The members with a partition.
+    /// The numbers of the members that own a partition.
     busy: BTreeSet<u32>,
-    /// Whether its rows name each member, with or without a partition.
+    /// Whether the rows list every member, including those without a partition.
     pub(super) lists_all_members: bool,
     /// Whether the owner of a partition is missing from a row, or cut off.
     pub(super) lacks_owners: bool,
@@ -34,7 +36,7 @@ pub(super) struct GroupReading {
 }
 
 impl GroupReadings {
-    /// The open reading of a group.
+    /// Returns the reading in progress for the group `name`, and starts one if there is none.
     pub(super) fn reading(&mut self, name: &str) -> &mut GroupReading {
         self.open.entry(name.to_owned()).or_insert_with(|| GroupReading {
             group: Group {
@@ -51,7 +53,8 @@ impl GroupReadings {
         self.reading(name)
     }
 
-    /// Adds the row of a partition. If the reading has that partition already, the next one begins.
+    /// Adds the offsets of a partition to the reading of the group `name`. Starts a new reading if the current one
+    /// already has that partition.
     pub(super) fn add_offsets(
         &mut self,
         name: &str,
@@ -72,7 +75,8 @@ impl GroupReadings {
         reading
     }
 
-    /// Ends each reading that has rows, because another table begins. A notice or a summary belongs to that table.
+    /// Closes each reading that has rows, because a new table begins. A reading with only a notice or a summary stays
+    /// open, since it belongs to the new table.
     pub(super) fn close_tables(&mut self) {
         if self.open.values().any(GroupReading::has_rows) {
             self.last_named = self
@@ -115,7 +119,8 @@ impl GroupReading {
         self.group.offsets.get_mut(topic)?.last_mut()?.get_mut(&index)
     }
 
-    /// Counts a member once, however many rows it has. Returns its number.
+    /// Registers a member once, however many rows it has, and returns its number. `is_busy` says that it owns a
+    /// partition.
     pub(super) fn add_member(&mut self, id: String, is_busy: bool) -> u32 {
         let next = self.numbers.len() as u32 + 1;
         let number = *self.numbers.entry(id).or_insert(next);

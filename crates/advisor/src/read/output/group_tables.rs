@@ -12,17 +12,17 @@ const KAFKA: &str = "kafka-consumer-groups";
 const RPK: &str = "rpk";
 const KAFKACTL: &str = "kafkactl";
 const OWNER_COLUMNS: [&str; 3] = ["CONSUMER-ID", "MEMBER-ID", "OWNER"];
-/// A name of a group with more words is more likely a sentence.
+/// The maximum number of words in a group name. Anything longer is more likely a sentence.
 const MAX_NAME_WORDS: usize = 5;
 
-/// A table about groups.
+/// The parser state for one table of consumer group offsets, members or states.
 pub(super) struct GroupTable {
     tool: &'static str,
     header: Header,
     rows: Rows,
-    /// Whether a whole row has a host behind its owner.
+    /// Whether a complete row has a host column after the owner column.
     has_host: bool,
-    /// The group, if the table has no column for it.
+    /// The group name to use if the table has no group column.
     group: String,
 }
 
@@ -37,10 +37,10 @@ enum Rows {
 /// A row of a table of offsets.
 struct OffsetRow<'a> {
     group: Option<String>,
-    /// `None` for a member without a partition.
+    /// The topic and partition number, or `None` for a member without a partition.
     partition: Option<(&'a str, u32)>,
     offsets: PartitionOffsets,
-    /// The cells from the owner on.
+    /// The cells from the owner column to the end of the row.
     owner: &'a [&'a str],
 }
 
@@ -150,7 +150,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The name of a table about groups that is known, and not read.
+/// Returns a description of the table if it is a known kind of group table that the advisor skips, such as that of a
+/// share group.
 fn left_out_table(header: &Header, command: &Command) -> Option<&'static str> {
     if header.is(&["TOPIC", "LAG"]) {
         return Some("a table of lags without their partitions");
@@ -176,7 +177,8 @@ fn left_out_table(header: &Header, command: &Command) -> Option<&'static str> {
     }
 }
 
-/// `None` for a group that is `Dead`: it does not exist.
+/// Parses a group state. Returns `None` for an unknown state, and for `Dead`, which means that the group does not
+/// exist.
 fn group_state(word: &str) -> Option<GroupState> {
     let states = [
         ("Stable", GroupState::Stable),
@@ -192,7 +194,8 @@ fn group_state(word: &str) -> Option<GroupState> {
         .map(|(_, state)| state)
 }
 
-/// Reads a row of `kafka-consumer-groups` whose header `grep` has removed. Its numbers must add up.
+/// Reads a row of `kafka-consumer-groups` whose header `grep` has removed. Returns `false` unless its offsets and lag
+/// are consistent.
 pub(super) fn read_row_without_header(row: &str, command: &Command, found: &mut Found) -> bool {
     const COLUMNS: [&str; 9] = [
         "GROUP",
@@ -228,7 +231,7 @@ pub(super) fn read_row_without_header(row: &str, command: &Command, found: &mut 
     is_read
 }
 
-/// Whether an id of a member has the start of its UUID. It differs from the others then, even if the rest is cut off.
+/// Whether a member id includes the start of its UUID, which makes it unique even if the rest is truncated.
 fn has_random_part(id: &str) -> bool {
     id.split('-')
         .any(|part| part.len() == 8 && part.bytes().all(|byte| byte.is_ascii_hexdigit()))
@@ -264,7 +267,8 @@ impl GroupTable {
         OWNER_COLUMNS.iter().find_map(|name| self.header.place(name))
     }
 
-    /// Reads the cells as if the name of the group had `extra` more words than one.
+    /// Parses `cells` as a row of offsets, assuming that the group name takes `1 + extra` cells because it contains
+    /// spaces.
     fn offset_row<'r>(&self, cells: &'r [&'r str], extra: usize) -> Option<OffsetRow<'r>> {
         let cell = |name: &str| cells.get(self.header.place(name)? + extra).copied();
         let offset = |names: [&str; 2]| values::offset(names.into_iter().find_map(cell)?);
@@ -276,8 +280,8 @@ impl GroupTable {
         } else {
             None
         };
-        // Without a commit, rpk counts from the start of the log, and Kafka's tool prints no lag. rpk's 0 says nothing
-        // then.
+        // Without a committed offset, rpk counts from the log start, and Kafka's tool prints no lag. A lag of 0 from
+        // rpk then means nothing.
         let lag = match (committed, end) {
             (Some(committed), Some(end)) => Some(end.saturating_sub(committed)),
             (Some(_), None) => printed_lag,
@@ -314,7 +318,7 @@ impl GroupTable {
         }
         let row = (0..if has_group { MAX_NAME_WORDS } else { 1 }).find_map(|extra| self.offset_row(cells, extra))?;
         let name = values::group_name(row.group.as_deref().unwrap_or(&self.group))?;
-        // The host and the client belong to the id, in case that a person has shortened it.
+        // The host and the client id are part of the key, in case someone has shortened the member id.
         let owner = row
             .owner
             .first()
@@ -326,7 +330,8 @@ impl GroupTable {
             return Some(());
         };
         let reading = found.groups.add_offsets(name, topic, index, row.offsets);
-        // rpk leaves the cells empty if there is no owner. In a row of Kafka's tool a whole id has its host behind it.
+        // rpk leaves the cells empty if there is no owner. In Kafka's tool, a complete member id is followed by its
+        // host.
         reading.lacks_owners |= match row.owner {
             [] => self.tool != RPK || self.owner_place().is_none(),
             [id] => self.has_host && owner.is_some() && !id.contains('/') && !has_random_part(id),
@@ -345,7 +350,8 @@ impl GroupTable {
             .then(|| self.read_offsets(&cells, found))?
     }
 
-    /// Reads a row of `--members`. The id of an instance or of a client can be empty, so the host shows the way.
+    /// Reads a row of `--members`. The instance id and the client id can be empty, so cells are located relative to the
+    /// host.
     fn read_member(&self, row: &str, cells: &[&str], found: &mut Found) -> Option<()> {
         let has_group = self.header.has("GROUP");
         let with_slash = cells
@@ -400,7 +406,8 @@ impl GroupTable {
     }
 }
 
-/// Reads a row of kafkactl's members. It has no id of a member: a client with two rows for one topic is two members.
+/// Reads a row of kafkactl's member table. The table has no member ids, so two rows with the same client and topic
+/// count as two members.
 fn read_assignment(group: &str, cells: &[&str], seen: &mut BTreeMap<String, u32>, found: &mut Found) -> Option<()> {
     let [client @ .., topic, partitions] = cells else {
         return None;

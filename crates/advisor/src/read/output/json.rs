@@ -10,13 +10,13 @@ use std::collections::BTreeSet;
 
 const TOOL: &str = "kafka-reassign-partitions";
 
-/// Keeps the search for JSON from reading a line twice.
+/// The state of the search for JSON objects in a paste, which avoids scanning a line twice.
 pub(super) struct Search<'a> {
     text: &'a str,
     has_partitions: OnceCell<bool>,
-    /// Each line up to this one was part of an object of another kind.
+    /// The last line number of the latest object that was not recognised. The search skips all lines up to this one.
     searched_until: usize,
-    /// What the tool has said about the next plan.
+    /// The kind of the next reassignment plan, according to the title that the tool printed above it.
     title: PlanKind,
 }
 
@@ -31,7 +31,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// A later kind is preferred to an earlier one.
+/// The kind of a reassignment plan. If a paste has several kinds, a later variant takes precedence.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 enum PlanKind {
     Proposed,
@@ -79,14 +79,15 @@ struct KcatPartition {
     error: String,
 }
 
-/// The plans of a paste, each with its first line.
+/// The reassignment plans of a paste, each with its kind and the number of its first line.
 #[derive(Default)]
 pub(super) struct Plans {
     plans: Vec<(PlanKind, usize, Plan)>,
 }
 
 impl Plans {
-    /// The brokers of a proposal. They exist, because `--generate` takes only brokers of the cluster.
+    /// Returns the brokers in the proposed plans. They must exist, because `--generate` accepts only brokers of the
+    /// cluster.
     pub(super) fn proposed_brokers(&self) -> BTreeSet<NodeNumber> {
         let proposals = self.plans.iter().filter(|(kind, ..)| *kind == PlanKind::Proposed);
         let assignments = proposals.flat_map(|(.., plan)| &plan.partitions);
@@ -94,7 +95,7 @@ impl Plans {
         brokers.filter(|broker| i32::try_from(*broker).is_ok()).collect()
     }
 
-    /// Adds the present assignment if the paste has it, and otherwise the planned one.
+    /// Adds the current replica assignment to `found` if the paste has it, and otherwise the planned one.
     pub(super) fn add_to(self, found: &mut Found) {
         let Some(best) = self.plans.iter().map(|(kind, ..)| *kind).max() else {
             return;
@@ -130,7 +131,8 @@ impl Plans {
 }
 
 impl<'a> Reader<'a> {
-    /// Reads an object that begins in this line, or the title in front of it.
+    /// Reads a JSON object that begins in `line`, or the title of a reassignment plan. Returns whether either was
+    /// recognised.
     pub(super) fn read_json(&mut self, line: &'a Line<'a>) -> bool {
         let titles = [
             ("Current partition replica assignment", PlanKind::Current),

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 pub(super) const TOOL: &str = "kcat -L";
 
-/// One answer of a broker.
+/// The parser state for one metadata response that `kcat -L` prints.
 #[derive(Default)]
 pub(super) struct Metadata {
     /// The number of brokers that the output announces.
@@ -35,13 +35,13 @@ enum KcatLine<'a> {
     BrokerCount(usize),
     Broker(NodeNumber),
     TopicCount,
-    /// The name, and the text behind `with`.
+    /// The topic name, and the text after `with`.
     Topic(&'a str, &'a str),
-    /// The text behind `partition`.
+    /// The text after `partition`.
     Partition(&'a str),
 }
 
-/// Returns what stands in front of kcat's text, too.
+/// Parses a line of `kcat -L`. Also returns the prefix before kcat's own text.
 fn parse(line: &str) -> Option<(&str, KcatLine<'_>)> {
     if let Some((front, _)) = line
         .split_once("Metadata for ")
@@ -136,7 +136,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Adds a topic. One with an error has no partitions.
+/// Adds a topic from kcat's output. `partition_count` is `None` for a topic with an error, which is reported as
+/// unreadable.
 pub(super) fn add_topic(name: &str, partition_count: Option<u32>, line: usize, found: &mut Found) {
     let topic = Topic {
         partition_count,

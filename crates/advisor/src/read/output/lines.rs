@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-/// No output within the limit of bytes has more lines. A list of keys can have millions.
+/// The maximum number of lines. Tool output within the size limit never has more, but a list of keys can have millions.
 const MAX_LINES: usize = 700_000;
-/// A longer text in front of an output is no prefix of a log.
+/// The maximum length of a log prefix. Longer text before a tool's output does not count as one.
 const MAX_PREFIX_BYTES: usize = 400;
 const UUID_CHARS: usize = 36;
 
@@ -16,13 +16,15 @@ pub(super) struct Line<'a> {
 }
 
 impl Line<'_> {
-    /// Whether it was inside a string. No terminal has wrapped it then, and its neighbours can be any field of JSON.
+    /// Whether the line was extracted from a quoted string. No terminal has wrapped such a line, and its neighbours can
+    /// be any JSON fields.
     pub(super) fn is_unpacked(&self) -> bool {
         matches!(self.text, Cow::Owned(_))
     }
 }
 
-/// Splits a text. `None` if it has too many lines to be an output.
+/// Splits `text` into non-empty lines without their quoting. Returns `None` if there are too many lines for tool
+/// output.
 pub(super) fn split(text: &str) -> Option<Vec<Line<'_>>> {
     let has_escapes = text.contains('\\');
     let mut lines = Vec::new();
@@ -47,7 +49,7 @@ pub(super) fn split(text: &str) -> Option<Vec<Line<'_>>> {
     Some(lines)
 }
 
-/// Removes the marks of a quotation in a mail, of code in Markdown, and of a string in a list of Ansible.
+/// Removes the `>` of a quoted mail, the backticks of Markdown code, and the quotes around a string in an Ansible list.
 fn without_quoting(line: &str) -> &str {
     let line = line.trim_ascii_end();
     match line.trim_ascii_start().as_bytes().first() {
@@ -66,7 +68,8 @@ fn without_quoting(line: &str) -> &str {
     }
 }
 
-/// Ansible and logs in JSON write an output as a string. A path of Windows has backslashes, too.
+/// Whether `line` seems to hold tool output as an escaped string, as in Ansible and JSON logs. A backslash alone is not
+/// enough, because Windows paths have them too.
 fn has_escaped_space(line: &str) -> bool {
     let has_escape = ["\\t", "\\n", "\\u0009", "\\\""]
         .iter()
@@ -74,7 +77,7 @@ fn has_escaped_space(line: &str) -> bool {
     has_escape && line.contains(['"', '\'']) || line.contains("\\tPartition")
 }
 
-/// The lines inside the strings of a line, and the pieces between the strings.
+/// Unescapes `line` and splits it at quotes and escaped line breaks.
 fn unescaped(line: &str) -> Vec<String> {
     let quote = if line.contains('"') { '"' } else { '\'' };
     let line = line.replace("\\u0009", "\t");
@@ -95,7 +98,7 @@ fn unescaped(line: &str) -> Vec<String> {
     pieces.take(MAX_LINES + 1).map(str::to_owned).collect()
 }
 
-/// What a log has in front of each line, such as the name of a container and a time.
+/// The prefix that a log puts before each line, such as a container name and a timestamp.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Prefix<'a> {
     example: &'a str,
@@ -109,7 +112,8 @@ impl<'a> Prefix<'a> {
         }
     }
 
-    /// Removes as many words as the example has, if the first or the last of them is like the example's.
+    /// Removes as many leading words as the example prefix has, if the first or last of them matches the example's,
+    /// ignoring digits. Otherwise returns `line` unchanged.
     pub(super) fn strip(self, line: &str) -> &str {
         let mut rest = line;
         let (mut is_first_alike, mut is_last_alike) = (None, true);
@@ -133,7 +137,8 @@ fn shape(word: &str) -> impl Iterator<Item = u8> {
     word.bytes().filter(|byte| !byte.is_ascii_digit())
 }
 
-/// Whether a line is a prompt, a comment, a rule, a line of a log, or a tool's remark. Nothing is lost with it.
+/// Whether `line` can be skipped without loss: a shell prompt, a comment, a separator, a log message or a tool's
+/// remark.
 pub(super) fn is_noise(line: &str) -> bool {
     const STARTS: [&str; 19] = [
         "$",

@@ -1,7 +1,8 @@
-//! The output of Kafka's tools, of kcat, rpk and kafkactl. One paste can have several, with commands and logs between.
+//! Reads the output of Kafka's tools, kcat, rpk and kafkactl. One paste can contain several outputs, with commands and
+//! logs in between.
 //!
-//! Terminals turn tabs into spaces, so only the words count. A line that shows its tool by itself, such as the header
-//! of a table, is found behind any prefix. The lines below it lose the same prefix.
+//! Terminals turn tabs into spaces, so only the words count. A line that identifies its tool, such as a table header,
+//! is recognised after any prefix. The same prefix is stripped from the lines below it.
 
 mod command;
 mod configs;
@@ -27,7 +28,7 @@ use std::cell::OnceCell;
 use table::Header;
 use tiny_sort::stable::sort;
 
-/// Reads all outputs in a text, and the settings between them. `None` if it has no output.
+/// Reads all tool outputs in a text, and the settings between them. Returns `None` if the text has no tool output.
 pub(super) fn read(text: &str) -> Option<Result<Paste, Refusal>> {
     let lines = lines::split(text)?;
     let mut reader = Reader {
@@ -49,7 +50,7 @@ pub(super) fn read(text: &str) -> Option<Result<Paste, Refusal>> {
         } else {
             reader.other_lines.push((line, reader.prefix.strip(&line.text)));
         }
-        // A line with escapes has several pieces. Those around the output are only its wrapping.
+        // A line with escape sequences is split into several pieces. Drop those around the output, which only wrap it.
         while reader
             .other_lines
             .last()
@@ -72,15 +73,15 @@ struct Reader<'a> {
     ahead: &'a [Line<'a>],
     prefix: Prefix<'a>,
     section: Section,
-    /// The last command that was pasted.
+    /// The most recent command line in the text, to which the following output belongs.
     command: Command,
     found: Found,
     json_search: json::Search<'a>,
-    /// The lines that belong to no output, each with its text behind the prefix.
+    /// The lines that belong to no tool output, each with its text after the prefix.
     other_lines: Vec<(&'a Line<'a>, &'a str)>,
 }
 
-/// What the last header has begun.
+/// The kind of output that is being read, as identified by the last header.
 enum Section {
     None,
     Configs(configs::ConfigList),
@@ -88,12 +89,12 @@ enum Section {
     Groups(group_tables::GroupTable),
     Topics(topic_tables::TopicTable),
     Nodes(nodes::NodeTable),
-    /// Rows that say nothing of use.
+    /// A table whose rows are skipped, because they hold nothing useful.
     LeftOut,
 }
 
 impl<'a> Reader<'a> {
-    /// Returns whether the line belongs to an output.
+    /// Reads one line, and returns whether it belongs to a tool's output.
     fn read_line(&mut self, line: &'a Line<'a>) -> bool {
         self.found.is_in_comment = line.text.trim_ascii_start().starts_with('#');
         if self.read_describe(line) {
@@ -103,7 +104,7 @@ impl<'a> Reader<'a> {
         if body.trim().is_empty() || self.command.continue_with(body) || self.read_json(line) {
             return true;
         }
-        // Lists of keys are long, and no output has a line of one word.
+        // Skip single-word lines early: no tool prints them, and lists of keys are long.
         if !body.trim().contains([' ', '\t', '=']) {
             return false;
         }
@@ -151,7 +152,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Begins a section. `front` is what its first line has in front of the output.
+    /// Closes the current section and starts `section`. `front` is the prefix before the tool's output on the section's
+    /// first line.
     fn begin(&mut self, front: &'a str, section: Section) {
         self.close_section();
         self.prefix = Prefix::new(front);
@@ -168,7 +170,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Takes the lines of a summary of rpk, each with a name and a value, as long as `is_name` holds.
+    /// Consumes the name-value lines of an rpk summary, for as long as `is_name` accepts the name.
     fn take_summary(&mut self, prefix: Prefix<'a>, is_name: fn(&str) -> bool) -> Vec<(String, &'a str)> {
         let pair = |line: &'a Line<'a>| {
             let (name, value) = values::first_word(prefix.strip(&line.text));
@@ -181,14 +183,14 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Reads the settings among the lines that no tool has printed. The other lines are not read.
+/// Adds to `paste` the settings found in the `lines` that no tool printed. The remaining lines are reported as unread.
 fn with_other_lines(mut paste: Paste, lines: &[(&Line, &str)]) -> Paste {
     let mut rest = String::new();
     let mut line_number = 1;
     let mut unread = Vec::new();
     for (line, body) in lines {
         let is_noise = lines::is_noise(body.trim());
-        // These two lines divide a file, or a log, into its parts.
+        // Keep `---` and `Config values` lines, because they divide a file or a log into its parts.
         if !is_noise || body.trim() == "---" || body.contains("Config values") {
             rest.extend(std::iter::repeat_n('\n', line.number - line_number));
             rest.push_str(body);
@@ -207,7 +209,7 @@ fn with_other_lines(mut paste: Paste, lines: &[(&Line, &str)]) -> Paste {
         paste.format = format!("{}, and {}", paste.format, file.format);
         paste.remarks.extend(file.remarks);
         paste.cautions.extend(file.cautions);
-        // A damaged row of a tool is no setting, whatever the reader of files has made of it.
+        // A damaged row of tool output is not a setting, however the file reader has parsed it.
         let is_no_setting = |(line, body): &&(&Line, &str)| {
             !body.contains(['=', ':', '{', '}'])
                 && !body.trim().starts_with('-')

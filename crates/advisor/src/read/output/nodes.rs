@@ -10,7 +10,7 @@ use tiny_sort::stable::sort;
 
 const QUORUM: &str = "kafka-metadata-quorum";
 const API_VERSIONS: &str = "kafka-broker-api-versions";
-/// The lines of `describe --status` that say nothing of use.
+/// The labels of `kafka-metadata-quorum describe --status` whose values the advisor ignores.
 const OTHER_LABELS: [&str; 6] = [
     "ClusterId:",
     "LeaderId:",
@@ -19,23 +19,24 @@ const OTHER_LABELS: [&str; 6] = [
     "MaxFollowerLag:",
     "MaxFollowerLagTimeMs:",
 ];
-/// A voter that runs fetches at least twice a second.
+/// A voter counts as silent if its last fetch is this much older than the newest one. A running voter fetches at least
+/// twice a second.
 const SILENT_MS: u64 = 60_000;
 const MAX_VOTERS: usize = 99;
 /// A list of nodes is wrapped into no more lines than this.
 const MAX_PIECES: usize = 100;
 
-/// A table with a node in each row.
+/// The parser state for a table with one broker or controller in each row.
 pub(super) struct NodeTable {
     tool: &'static str,
     header: Header,
     voters: Vec<NodeNumber>,
-    /// Of each voter of a quorum, when it last fetched: in milliseconds, or -1 for never.
+    /// The last fetch timestamp of each voter in milliseconds, or -1 if it has never fetched.
     fetches: Vec<(NodeNumber, i64)>,
 }
 
 impl Controllers {
-    /// `None` if there is no voter, or an absurd number of them.
+    /// Builds the controller quorum from the voter ids. Returns `None` if there are none, or more than `MAX_VOTERS`.
     pub(super) fn from_voters(mut ids: Vec<NodeNumber>) -> Option<Self> {
         sort(&mut ids);
         ids.dedup();
@@ -94,7 +95,7 @@ impl NodeTable {
                 self.fetches.extend(fetched.map(|fetched| (id, fetched)));
             }
             Some("Observer") if self.tool == QUORUM => _ = found.cluster.brokers.named.entry(id).or_default(),
-            // The rack can be empty, so the place of a later cell is not known.
+            // The rack can be empty, so the index of a later cell is not known.
             _ if self.header.has("IS-ALIVE") => match cells.iter().find_map(|cell| cell.parse().ok()) {
                 Some(is_alive) => add_broker(
                     id,
@@ -166,7 +167,8 @@ impl<'a> Reader<'a> {
         OTHER_LABELS.iter().any(has_label) || self.read_api_versions(text)
     }
 
-    /// Reads `[1,2,3]`, or the objects that Kafka prints since 3.9. They are long, and often wrapped.
+    /// Reads a list of node ids: `[1,2,3]`, or the objects that Kafka prints since 3.9, which are long and often
+    /// wrapped.
     fn node_list(&mut self, front: &'a str, start: &str) -> Option<Vec<NodeNumber>> {
         self.begin(front, Section::None);
         let is_closed = |list: &str| list.matches('[').count() == list.matches(']').count();
@@ -186,7 +188,8 @@ impl<'a> Reader<'a> {
         Some(list.split("\"id\":").skip(1).filter_map(id).collect())
     }
 
-    /// Reads `host:9092 (id: 1 rack: a isFenced: false) -> (`, and passes over the versions below it.
+    /// Reads `host:9092 (id: 1 rack: a isFenced: false) -> (`, or skips one of the API version lines below it. Returns
+    /// whether `text` is either.
     fn read_api_versions(&mut self, text: &str) -> bool {
         let Some((node, answer)) = text.split_once(" (id: ").and_then(|(_, rest)| rest.split_once(") -> ")) else {
             return text.contains("): ") && (text.contains(" [usable: ") || text.contains("): UNSUPPORTED"));

@@ -1,6 +1,6 @@
 //! Tables with a header, as most tools print them.
 
-/// The names of columns, as [`Header`] writes them. A header begins with one of these.
+/// The column names with which a header can begin, normalised as in [`Header`].
 const FIRST_COLUMNS: [&str; 15] = [
     "GROUP",
     "TOPIC",
@@ -18,7 +18,7 @@ const FIRST_COLUMNS: [&str; 15] = [
     "BROKER",
     "NAMESPACE",
 ];
-/// Names of several words, and the names of old tools.
+/// Maps column names of several words, and those of old tools, to their normalised names.
 const OTHER_NAMES: [(&[&str], &str); 10] = [
     (&["CURRENT", "OFFSET"], "CURRENT-OFFSET"),
     (&["LOG", "END", "OFFSET"], "LOG-END-OFFSET"),
@@ -37,12 +37,12 @@ const MAX_HEADER_BYTES: usize = 2000;
 /// The header of a table.
 #[derive(Clone)]
 pub(super) struct Header {
-    /// The names in capitals, with `-` between their words, each with its distance from the first in bytes.
+    /// Each column's name, in upper case with `-` between words, and its byte offset from the first column.
     columns: Vec<(String, usize)>,
 }
 
 impl Header {
-    /// Finds a header at the end of a line, and returns what stands in front of it.
+    /// Finds a table header at the end of `line`. Returns the text before it and the header.
     pub(super) fn find(line: &str) -> Option<(&str, Self)> {
         if line.len() > MAX_HEADER_BYTES {
             return None;
@@ -81,7 +81,7 @@ impl Header {
             .then_some((&line[..start], Self { columns }))
     }
 
-    /// A header that was not pasted.
+    /// Creates a header from column names, for rows that were pasted without one.
     pub(super) fn new(names: &[&str]) -> Self {
         Self {
             columns: names.iter().map(|name| ((*name).to_owned(), 0)).collect(),
@@ -92,7 +92,7 @@ impl Header {
         self.columns.len()
     }
 
-    /// The place of a column, from 0.
+    /// Returns the zero-based index of the column `name`.
     pub(super) fn place(&self, name: &str) -> Option<usize> {
         self.columns.iter().position(|(own, _)| own == name)
     }
@@ -105,12 +105,13 @@ impl Header {
         names.iter().all(|name| self.has(name))
     }
 
-    /// Whether it has these columns and no other.
+    /// Whether the header has exactly these columns, in this order.
     pub(super) fn is(&self, names: &[&str]) -> bool {
         self.columns.iter().map(|(name, _)| name).eq(names)
     }
 
-    /// Cuts a row where the names begin. That also parts cells that touch, but needs a row that has kept its spaces.
+    /// Splits `row` at the positions where the column names begin. This separates cells that touch, but needs a row
+    /// that has kept its alignment. Returns `None` if a split falls inside a character.
     pub(super) fn cells_by_position<'a>(&self, row: &'a str) -> Option<Vec<&'a str>> {
         let starts = self.columns.iter().map(|(_, start)| (*start).min(row.len()));
         let ends = starts.clone().skip(1).chain([row.len()]);
@@ -121,7 +122,8 @@ impl Header {
     }
 }
 
-/// The words of a row. A list in brackets is one cell, and the bars of a table in Markdown are none.
+/// Splits a table row into cells at whitespace. A list in brackets is one cell, and the bars of a Markdown table are
+/// dropped.
 pub(super) fn cells(row: &str) -> Vec<&str> {
     let mut cells = Vec::new();
     let mut rest = row.trim_ascii_start();

@@ -1,4 +1,4 @@
-//! The topics of a paste, while their lines come in.
+//! Collects the topics of a paste, line by line.
 
 use super::values::{self, MAX_REPLICAS};
 use crate::cluster::{Leader, NodeNumber, Notation, Partition, Topic};
@@ -10,23 +10,24 @@ use tiny_sort::stable::sort_by_key;
 pub(super) struct TopicDrafts {
     drafts: Vec<TopicDraft>,
     places: BTreeMap<String, usize>,
-    /// The place of the topic that the last line was about.
+    /// The index in `drafts` of the topic that the last line was about.
     pub(super) current: Option<usize>,
-    /// Whether a description has replaced another one.
+    /// Whether a later description of a topic has replaced an earlier one.
     has_replaced: bool,
 }
 
 struct TopicDraft {
     /// The topic without its partitions.
     topic: Topic,
-    /// In the order of their lines.
+    /// The partitions, in the order of their lines.
     partitions: Vec<Partition>,
     /// Whether a new description has begun, and has had no partition yet.
     is_described_again: bool,
 }
 
 impl TopicDrafts {
-    /// `None` if the name is not valid.
+    /// Returns the draft of the topic `name`, creating it if needed, and makes it current. Returns `None` if the name
+    /// is not valid.
     fn draft(&mut self, name: &str) -> Option<&mut TopicDraft> {
         if self.current_name() != Some(name) {
             let place = match self.places.get(values::topic_name(name)?) {
@@ -70,7 +71,8 @@ impl TopicDrafts {
         true
     }
 
-    /// Adds a partition, unless it contradicts itself or its topic.
+    /// Adds a partition to `topic`. Returns `false` if the topic name is invalid, or the partition contradicts itself
+    /// or the partition count.
     pub(super) fn add_partition(&mut self, topic: &str, partition: Partition) -> bool {
         let Some(draft) = is_consistent(&partition).then(|| self.draft(topic)).flatten() else {
             return false;

@@ -1,4 +1,4 @@
-//! What rpk and kafkactl print about topics. Their tables of partitions and of settings do not name the topic.
+//! Parses what rpk and kafkactl print about topics. Their partition and config tables do not name the topic.
 
 use super::found::Found;
 use super::lines::{Line, Prefix};
@@ -9,7 +9,7 @@ use crate::cluster::{Leader, NodeNumber, Notation, Partition, Role, Topic, Value
 const RPK: &str = "rpk";
 const KAFKACTL: &str = "kafkactl";
 
-/// A table about topics.
+/// The parser state for one rpk or kafkactl table of topics, topic configs or partitions.
 pub(super) struct TopicTable {
     tool: &'static str,
     header: Header,
@@ -17,11 +17,11 @@ pub(super) struct TopicTable {
 }
 
 enum Rows {
-    /// A topic in each row.
+    /// Each row is a topic.
     Topics,
-    /// The settings of a topic, and whether there was a row.
+    /// Each row is a topic config. Holds the topic, and whether any row was recognised as a config.
     Settings(Topic, bool),
-    /// The partitions of the topic with this name, each with its line.
+    /// Each row is a partition. Holds the topic name, and the partitions with their line numbers.
     Partitions(String, Vec<(usize, Partition)>),
 }
 
@@ -188,7 +188,7 @@ fn partition(header: &Header, cells: &[&str], found: &mut Found) -> Option<Parti
     if header.has("OLDEST-OFFSET") {
         return kafkactl_partition(index, cells.get(place..)?);
     }
-    // A column in front of the lists can be empty, so the lists are counted by themselves.
+    // A column before the replica lists can be empty, so the lists are found by their brackets, not by column index.
     let mut lists = cells
         .iter()
         .filter(|cell| cell.starts_with('['))
@@ -207,7 +207,8 @@ fn partition(header: &Header, cells: &[&str], found: &mut Found) -> Option<Parti
     })
 }
 
-/// kafkactl prints the address of the leader, and nothing if there is none. `cells` begin at that column.
+/// Parses a partition row of kafkactl. `cells` begin at the leader column, which has the leader's address, or nothing
+/// if there is no leader.
 fn kafkactl_partition(index: u32, cells: &[&str]) -> Option<Partition> {
     let has_leader = values::nodes(cells.first()?).is_none();
     let lists = &cells[usize::from(has_leader)..];

@@ -1,4 +1,5 @@
-//! The numbers and names in an output. Each has a limit, so that damaged text gives no absurd cluster.
+//! Parses the numbers and names in tool output. Each has a limit, so that corrupt text cannot produce an absurd
+//! cluster.
 
 use crate::cluster::{Leader, NodeNumber};
 use partitura_engine::wire::check_topic_name;
@@ -6,7 +7,7 @@ use partitura_engine::wire::check_topic_name;
 const MAX_PARTITIONS: u32 = 200_000;
 pub(super) const MAX_REPLICAS: usize = 100;
 const MAX_MEMBERS: u32 = 1_000_000;
-/// The sum of all offsets in a text stays below 2^64.
+/// The largest accepted offset, chosen so that the sum of all offsets in a paste stays below 2^64.
 const MAX_OFFSET: u64 = 100_000_000_000_000;
 const MAX_GROUP_BYTES: usize = 255;
 const MAX_RACK_BYTES: usize = 40;
@@ -46,7 +47,8 @@ pub(super) fn leader(text: &str) -> Option<Leader> {
     }
 }
 
-/// Reads a cell with an offset. The inner `None` is an offset that the tool does not know.
+/// Parses a cell with an offset. Returns `Some(None)` if the tool does not know the offset, and `None` if the cell is
+/// invalid.
 pub(super) fn offset(text: &str) -> Option<Option<u64>> {
     match text.parse::<i64>() {
         Ok(..0) => Some(None),
@@ -55,7 +57,8 @@ pub(super) fn offset(text: &str) -> Option<Option<u64>> {
     }
 }
 
-/// Reads `1,2,3`, `1, 2, 3` or `[1 2 3]`. A list that ends in a comma, or lacks its second bracket, is cut off.
+/// Parses a list of node ids: `1,2,3`, `1, 2, 3` or `[1 2 3]`. Returns `None` if it is malformed or truncated, such as
+/// after a comma or before the closing bracket.
 pub(super) fn nodes(text: &str) -> Option<Vec<NodeNumber>> {
     let (text, has_brackets) = match text.strip_prefix('[') {
         Some(inner) => (inner.strip_suffix(']')?, true),
@@ -85,7 +88,8 @@ pub(super) fn group_name(text: &str) -> Option<&str> {
     (text.len() <= MAX_GROUP_BYTES && !text.contains(char::is_control)).then_some(text)
 }
 
-/// A rack is free text, so only a plain name is kept.
+/// Returns the rack name if it is short and plain, since a rack can be any text. Returns `None` otherwise, and for
+/// placeholders such as `null`.
 pub(super) fn rack(text: &str) -> Option<String> {
     let is_plain = text
         .bytes()
@@ -100,7 +104,8 @@ pub(super) fn first_word(text: &str) -> (&str, &str) {
     (word, rest.trim_ascii_start())
 }
 
-/// What stands in front of a word, and behind it.
+/// Returns the text before and after the first occurrence of `word`, or `None` unless that is a whole word followed by
+/// whitespace.
 pub(super) fn around_word<'a>(text: &'a str, word: &str) -> Option<(&'a str, &'a str)> {
     let (front, rest) = text.split_once(word)?;
     let is_whole = (front.is_empty() || front.ends_with([' ', '\t'])) && rest.starts_with([' ', '\t']);
