@@ -1,4 +1,4 @@
-//! One choice of a part, and how it is made from the part's settings.
+//! A design choice for a part, such as its `acks`, and how it is built from the part's settings.
 
 use super::ChosenValues;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
@@ -6,63 +6,64 @@ use partitura_format::time_exact;
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
 
-/// One decision.
+/// A design decision about a part or the cluster, such as the partition count, with the control that changes it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Choice {
-    /// What is decided.
+    /// The label of the choice, such as "Replication factor".
     pub label: &'static str,
-    /// The name of its main setting.
+    /// The main setting that the choice changes.
     pub setting: &'static Setting,
-    /// What follows from its present value, in whole sentences. It is empty if the label says enough.
+    /// The consequences of the current value, in whole sentences. Empty if the label says enough.
     pub note: String,
-    /// How it is decided.
+    /// The input control with which the user makes the choice.
     pub control: ChoiceControl,
 }
 
-/// How a choice is made.
+/// The input control of a design choice: a number or a list of options.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChoiceControl {
     /// A number from 1 to `most`.
     Number {
-        /// The present one.
+        /// The current value.
         value: u64,
-        /// The largest.
+        /// The maximum value.
         most: u64,
     },
-    /// One of a list. A value from *All settings* that is not in the list is added to it.
+    /// A selection from a list. A value that was set in *All settings* and is not in the list is added to it.
     List {
-        /// At least two.
+        /// The options, of which there are at least two.
         options: Vec<ChoiceOption>,
-        /// The place of the present one.
+        /// The index of the current option in `options`.
         current: usize,
     },
 }
 
-/// An entry of a list.
+/// One option in the list of a design choice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ChoiceOption {
-    /// The entry in plain words.
+    /// The option's label, in plain language.
     pub label: String,
-    /// What it sets. The first is the choice's own setting.
+    /// The settings and values that the option applies. The first is the main setting of the choice.
     pub values: ChosenValues,
 }
 
 impl Choice {
-    /// A part shows this many choices at once. They are the ones that matter most for it as it is.
+    /// The number of choices that a part shows at once. These are the most important ones for its current
+    /// configuration.
     pub const MAIN: usize = 4;
 }
 
-/// Reads the values of one part.
+/// Builds the design choices of one part from its current settings.
 pub(super) struct Chooser<'r> {
     pub(super) run: &'r Run,
     pub(super) setup: &'r Setup,
     pub(super) challenge: Option<&'r Challenge>,
-    /// The index of its topic or group.
+    /// The index in the setup of the topic or group that holds the part's settings.
     pub(super) home: usize,
 }
 
 impl Chooser<'_> {
-    /// The value at this moment, after the actions of the person.
+    /// Returns the current value of `setting` for this part, including changes by the user's actions.
     pub(super) fn value(&self, setting: &'static Setting) -> String {
         let names = self.setup.names(setting.scope());
         let of = (setting.scope() != Scope::Run).then(|| names[self.home].to_owned());

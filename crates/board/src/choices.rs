@@ -1,4 +1,4 @@
-//! The choices of a part: what a designer decides about it, in plain words, each with Kafka's name.
+//! The design choices for each kind of part, each with a plain label and the name of its setting.
 
 use super::choice::{Chooser, option};
 use super::{Board, Choice, ChoiceOption, PartId, PartKind};
@@ -9,8 +9,8 @@ use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
 
 impl Choice {
-    /// The choices of a part, or without one of the cluster, the most important first. A part that is not in the run
-    /// has none.
+    /// Returns the choices of `part`, or of the cluster if `part` is `None`, the most important first. A part that is
+    /// not in the run has none.
     #[must_use]
     pub fn all(run: &Run, part: Option<&PartId>) -> Vec<Self> {
         let home = part.map_or(Some(0), |id| Board::from_run(run).part(id)?.home);
@@ -137,7 +137,7 @@ impl Chooser<'_> {
             self.number("Minimum in-sync replicas", Setting::MIN_INSYNC_REPLICAS, copies.into()),
             self.one_of("Keep records", keep),
         ];
-        // It is a setting of the producers, but people look for it here.
+        // The key is a setting of the producers, but people look for it on the topic.
         let key = (self.setup.topics[self.home].producers > 0).then(|| self.key());
         key.into_iter().chain(choices).collect()
     }
@@ -197,7 +197,8 @@ impl Chooser<'_> {
         choices
     }
 
-    /// An application that writes a topic has no workers.
+    /// Returns the choices for the number of workers and their ordering. An application that writes a topic has no
+    /// workers.
     fn workers(&self) -> Vec<Choice> {
         let application = &self.setup.groups[self.home].application;
         let counts = [("none", "1"), ("4", "4"), ("16", "16"), ("64", "64")];
@@ -295,7 +296,7 @@ impl Chooser<'_> {
         self.one_of("Commit", options)
     }
 
-    /// Only for an application that writes a topic.
+    /// Returns the choice of the processing guarantee. `None` unless the application writes a topic.
     fn guarantee(&self) -> Option<Choice> {
         let guarantees = [
             ("may be written twice", "at_least_once"),
@@ -305,7 +306,7 @@ impl Chooser<'_> {
         (outputs.next()).map(|_| self.list("Its results", Setting::PROCESSING_GUARANTEE, &guarantees))
     }
 
-    /// Only for a group that reads what is written in transactions.
+    /// Returns the choice of `isolation.level`. `None` unless the group reads a topic that is written in transactions.
     fn isolation(&self) -> Option<Choice> {
         let is_input = |name: &str| {
             let topic = self.setup.find_topic(name);

@@ -1,10 +1,10 @@
-//! What can be connected, and why the rest cannot.
+//! The rules for which parts of a design can be connected, with the reason when two cannot.
 
 use super::{Board, Edit, PartId, PartKind};
 use partitura_run::Plan;
 use tiny_sort::stable::sort_by_key;
 
-/// Records pass from one part to another.
+/// A directed edge of the board, along which records flow from one part to another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Connection {
     /// The part that writes, or the topic that is read.
@@ -13,17 +13,18 @@ pub struct Connection {
     pub to: PartId,
 }
 
-/// A side of a part.
+/// The input or output side of a part.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Direction {
-    /// Where its records come from.
+    /// The side on which records enter the part.
     In,
-    /// Where they go.
+    /// The side on which records leave the part.
     Out,
 }
 
 impl Direction {
-    /// What a part does on that side, before the name of another part: `Reads`. `None` if it has no such side.
+    /// Returns the label for this side of a part, such as `Reads`, which precedes the name of the connected part.
+    /// `None` if that kind of part has no such side.
     #[must_use]
     pub fn verb(self, kind: PartKind) -> Option<&'static str> {
         match (kind, self) {
@@ -35,7 +36,7 @@ impl Direction {
         }
     }
 
-    /// The connection between a part and another one on that side of it.
+    /// Returns the connection between `own` and `other` on this side of `own`.
     #[must_use]
     pub fn connection(self, own: &PartId, other: &PartId) -> Connection {
         let (from, to) = if self == Self::In { (other, own) } else { (own, other) };
@@ -46,19 +47,20 @@ impl Direction {
     }
 }
 
-/// Whether a part can be connected to another one.
+/// A candidate for a connection to a part, with the edit that connects it or the reason why that is impossible.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Offer {
-    /// The other part.
+    /// The part at the other end of the connection.
     pub part: PartId,
-    /// The edit that connects them; `None` if that is impossible.
+    /// The edit that connects the two parts. `None` if they cannot be connected.
     pub edit: Option<Edit>,
-    /// Why it is impossible, or what the connection replaces. Otherwise it is empty.
+    /// The reason why the connection is impossible, or the connections that it replaces. Otherwise empty.
     pub note: String,
 }
 
 impl Offer {
-    /// An offer for each other part on the board, the possible ones first. Each is tried with the engine's checks.
+    /// Returns every other part as a candidate for the `direction` side of part `id`, the possible ones first. Each
+    /// connection is tested with the engine's validation.
     #[must_use]
     pub fn all(plan: &Plan, id: &PartId, direction: Direction) -> Vec<Self> {
         let board = Board::from_plan(plan).unwrap_or_default();
@@ -79,7 +81,8 @@ impl Offer {
         offers
     }
 
-    /// A group that can have only one input gives up the one that it has.
+    /// Returns the edit that adds `wanted` and a note on what it replaces, or the reason why it is impossible. If a
+    /// group can have only one input, the new input replaces the old one.
     fn way_to_connect(plan: &Plan, board: &Board, wanted: &Connection) -> Result<(Edit, String), String> {
         if board.connections.contains(wanted) {
             return Err("They are connected already.".to_owned());
@@ -106,7 +109,8 @@ impl Offer {
 }
 
 impl Connection {
-    /// A source writes one topic. A database has one group, and a group has one database.
+    /// Whether the two connections conflict. A source writes only one topic, a database has only one group, and a group
+    /// has only one database.
     fn excludes(&self, other: &Self) -> bool {
         let are_of_databases = self.to.kind == PartKind::Database && other.to.kind == PartKind::Database;
         self.from == other.from && (self.from.is_source() || are_of_databases)

@@ -1,4 +1,4 @@
-//! What a person can do on the board.
+//! The edits that a user can make to a design on the board.
 
 use super::settings::Changes;
 use super::{Board, Connection, PartId, PartKind};
@@ -10,10 +10,10 @@ use partitura_run::intent::Intent;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
-/// Longer names do not fit in the map.
+/// The maximum length of a part's name, in characters. Longer names do not fit in the map view.
 const LONGEST_NAME: usize = 40;
 
-/// Names of settings with their values.
+/// A list of settings with the values that the user has chosen.
 pub type ChosenValues = Vec<(&'static Setting, String)>;
 
 /// A change of the design.
@@ -27,14 +27,14 @@ pub enum Edit {
     Remove(PartId),
     /// Connects two parts, in place of the connections in the list.
     Connect(Connection, Vec<Connection>),
-    /// Removes a connection. A part that has no input afterwards leaves the run, and forgets its settings.
+    /// Removes a connection. A part that has no input afterwards leaves the run and loses its settings.
     Disconnect(Connection),
-    /// Sets values of a part, or without one of the cluster, for the whole run.
+    /// Sets values of a part, or of the cluster if the part is `None`, for the whole run.
     Choose(Option<PartId>, ChosenValues),
 }
 
 impl Edit {
-    /// The change, after *Undone:*.
+    /// Describes the edit as a noun phrase, for the message that begins with *Undone:*.
     fn words(&self) -> String {
         match self {
             Self::Add(id) => format!("the new {} {}", id.kind_label(), id.name),
@@ -62,8 +62,8 @@ impl Edit {
         plan.map_err(|problem| format!("{}.", capitalised(&problem)))
     }
 
-    /// The command that makes this edit in the running system, for the part's topic or group: another number of
-    /// consumers, or more partitions. `None` if the run has to start again, as it does for each edit of a challenge.
+    /// Returns the command that applies this edit to the running system: a new number of consumers, or more partitions.
+    /// `None` if the run has to restart, as it does for every edit in a challenge.
     #[must_use]
     pub fn to_command(&self, run: &Run) -> Option<Command> {
         let Self::Choose(Some(part), values) = self else {
@@ -83,16 +83,17 @@ impl Edit {
         }
     }
 
-    /// The intent that makes this edit in the run of a plan.
+    /// Returns the `Intent` that applies this edit to the run of `plan`.
     ///
     /// # Errors
-    /// Those of [`Edit::applied_to`].
+    /// Fails if [`Edit::applied_to`] fails.
     pub fn to_intent(&self, plan: &Plan) -> Result<Intent, String> {
         Ok(Intent::Edit(Box::new(self.applied_to(plan)?), self.words()))
     }
 }
 
-/// The plan of a scenario with the design of another setup: all that the scenario lets a design choose.
+/// Returns a plan for `scenario` with the design of another setup. Only the settings that the scenario lets a design
+/// choose are taken over.
 ///
 /// # Errors
 /// A message if that design cannot be played in this scenario.
@@ -102,10 +103,10 @@ pub fn plan_with_design(scenario: Rc<Scenario>, design: &Setup) -> Result<Plan, 
 }
 
 impl Board {
-    /// Says why no part of that kind can be added, if none can.
+    /// Checks that a part of the given `kind` can be added.
     ///
     /// # Errors
-    /// That sentence.
+    /// A sentence for the user that says why it cannot.
     pub fn check_new(&self, kind: PartKind) -> Result<(), &'static str> {
         match kind {
             PartKind::Producers if self.is_challenge => Err("The challenge gives the producers and their traffic."),
@@ -115,10 +116,10 @@ impl Board {
         }
     }
 
-    /// Says why a part cannot be renamed or removed, if it cannot. `setup` is that of the board.
+    /// Checks that the part can be renamed or removed. `setup` is the setup that the board was built from.
     ///
     /// # Errors
-    /// That sentence.
+    /// A sentence for the user if the part does not exist, the challenge provides it, or the run's script needs it.
     pub fn check_own(&self, id: &PartId, setup: &Setup) -> Result<(), String> {
         let part = self.part(id).ok_or_else(|| format!("There is no part {}.", id.name))?;
         if part.is_given {
@@ -195,10 +196,10 @@ impl Board {
         Ok(())
     }
 
-    /// Says why a part that is the person's own has to stay, if it has to.
+    /// Checks that the design can do without one of the user's own parts.
     ///
     /// # Errors
-    /// That sentence.
+    /// A sentence for the user if the part is the last topic, or one of its inputs cannot be disconnected.
     pub fn check_removal(&self, id: &PartId) -> Result<(), String> {
         let topics = self.parts.iter().filter(|part| part.id.kind == PartKind::Topic);
         if id.kind == PartKind::Topic && topics.count() == 1 {
@@ -208,10 +209,11 @@ impl Board {
         own.try_for_each(|connection| self.check_cut(connection))
     }
 
-    /// Says why a connection has to stay, if it has to.
+    /// Checks that a connection can be removed.
     ///
     /// # Errors
-    /// That sentence.
+    /// A sentence for the user if the connection starts at a service or at the challenge's producers, which must write
+    /// a topic.
     pub fn check_cut(&self, Connection { from, .. }: &Connection) -> Result<(), String> {
         let is_given = from.is_source() && self.part(from).is_some_and(|part| part.is_given);
         if is_given || from.kind == PartKind::Service {

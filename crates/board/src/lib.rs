@@ -1,9 +1,11 @@
-//! The board: a plan as parts and connections, which a person can change in the map.
+//! The board: a system design as a graph of parts (producers, topics, groups, databases) and connections, which the
+//! user edits in the map view.
 //!
 //! A [`Board`] is read from a setup. An [`Edit`] changes it, and the result becomes settings again
-//! ([`Edit::applied_to`]). So links, undo and files need to know nothing of it.
+//! ([`Edit::applied_to`]). So links, undo and files need to know nothing of the board.
 //!
-//! **Invariant:** the engine's own checks decide what can be played. The board only adds what a kind of part is for.
+//! **Invariant:** the engine's own validation decides what can be played. The board only adds rules about the role of
+//! each kind of part.
 
 mod choice;
 mod choices;
@@ -24,17 +26,17 @@ use partitura_engine::setup::{GroupSetup, Setup};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::{Plan, Run};
 
-/// Identifies a part. A topic and a group may have the same name.
+/// Identifies a part of a design by its kind and name, because a topic and a group may have the same name.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[allow(missing_docs)] // Plain data.
 pub struct PartId {
-    /// What it is.
     pub kind: PartKind,
-    /// The name of its topic or group, its `client.id` or its `sink.name`.
+    /// The part's name: its topic name, group id, `client.id` or `sink.name`.
     pub name: String,
 }
 
 impl PartId {
-    /// The part of that kind and name.
+    /// Creates the id of the part with the given kind and name.
     #[must_use]
     pub fn new(kind: PartKind, name: impl Into<String>) -> Self {
         Self {
@@ -43,13 +45,13 @@ impl PartId {
         }
     }
 
-    /// Whether it is a consumer group.
+    /// Whether the part is a consumer group, which includes a stream step.
     #[must_use]
     pub fn is_group(&self) -> bool {
         matches!(self.kind, PartKind::Consumers | PartKind::StreamStep)
     }
 
-    /// Whether records begin there.
+    /// Whether records originate at the part, as they do at producers and at a service.
     #[must_use]
     pub fn is_source(&self) -> bool {
         matches!(self.kind, PartKind::Producers | PartKind::Service)
@@ -65,14 +67,15 @@ impl PartId {
     }
 }
 
-/// A part on the board.
+/// A component of a design, such as a topic, a consumer group or a database.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct BoardPart {
-    /// The part's kind and its name.
     pub id: PartId,
-    /// Whether the challenge gives it. It cannot be renamed or removed then.
+    /// Whether the challenge provides the part, so that it cannot be renamed or removed.
     pub is_given: bool,
-    /// The index of the topic or the group that has its settings. `None` for a part that is not in the run.
+    /// The index in the setup of the topic or group that holds the part's settings. `None` for a part that is not in
+    /// the run.
     pub home: Option<usize>,
 }
 
@@ -81,13 +84,13 @@ pub struct BoardPart {
 pub struct Board {
     /// The parts of the design. Those in the run come first, in the order of the setup.
     pub parts: Vec<BoardPart>,
-    /// Each in the direction of its records.
+    /// The connections between the parts, each in the direction in which records flow.
     pub connections: Vec<Connection>,
     is_challenge: bool,
 }
 
 impl Board {
-    /// The board of a setup. The databases of a challenge are on it, also if nothing writes them.
+    /// Builds the board of a setup. The databases of a challenge are included, even if nothing writes to them.
     #[must_use]
     pub fn new(setup: &Setup, challenge: Option<&Challenge>) -> Self {
         let mut board = Self {
@@ -132,12 +135,13 @@ impl Board {
         Self::new(run.setup(), run.scenario().challenge.as_deref())
     }
 
-    /// The board of a plan. The errors are those of [`Plan::setup`].
+    /// Builds the board of a plan. Fails if [`Plan::setup`] fails.
     fn from_plan(plan: &Plan) -> Result<Self, String> {
         Ok(Self::new(&plan.setup()?, plan.scenario.challenge.as_deref()))
     }
 
-    /// What writes a topic from outside. Producers that only wait beside an application are no part.
+    /// Returns the producers or the service that feed the topic at `index`, if any. Producers without traffic do not
+    /// count if an application or MirrorMaker writes the topic.
     fn source_of(&self, setup: &Setup, index: usize) -> Option<PartId> {
         let topic = &setup.topics[index];
         let name = |usual: &str| match &*topic.producer.client_id {
@@ -159,7 +163,7 @@ impl Board {
         for id in given.map(|database| PartId::new(PartKind::Database, &database.name)) {
             self.add(id, None).is_given = true;
         }
-        // A link may name a part twice. The one in the run counts.
+        // A link may name a part twice. The part that is in the run takes precedence.
         let is_new = |part: &&_| {
             let partitura_engine::setup::LoosePart { name, .. } = part;
             self.parts.iter().all(|known| known.id.name != *name)
@@ -179,7 +183,7 @@ impl Board {
         }
     }
 
-    /// The part with that id, which is added if it is new.
+    /// Returns the part with `id`, after adding it if it is new.
     fn add(&mut self, id: PartId, home: Option<usize>) -> &mut BoardPart {
         let index = self.parts.iter().position(|part| part.id == id).unwrap_or_else(|| {
             self.parts.push(BoardPart {
@@ -199,32 +203,32 @@ impl Board {
         }
     }
 
-    /// The part with that id.
+    /// Returns the part with `id`, if it is on the board.
     #[must_use]
     pub fn part(&self, id: &PartId) -> Option<&BoardPart> {
         self.parts.iter().find(|part| part.id == *id)
     }
 
-    /// The part of that kind whose settings the topic or the group with that index has.
+    /// Returns the part of the given `kind` whose settings are held by the topic or group at `index` in the setup.
     #[must_use]
     pub fn at_home(&self, kind: PartKind, index: usize) -> Option<&PartId> {
         let mut ids = self.parts.iter().filter(|part| part.home == Some(index));
         ids.find(|part| part.id.kind == kind).map(|part| &part.id)
     }
 
-    /// The parts that feed a part.
+    /// Returns the parts from which records flow directly into the part `id`.
     pub fn inputs<'b>(&'b self, id: &'b PartId) -> impl Iterator<Item = &'b PartId> {
         let own = self.connections.iter().filter(move |connection| connection.to == *id);
         own.map(|connection| &connection.from)
     }
 
-    /// The parts that a part feeds.
+    /// Returns the parts to which records flow directly from the part `id`.
     pub fn outputs<'b>(&'b self, id: &'b PartId) -> impl Iterator<Item = &'b PartId> {
         let own = self.connections.iter().filter(move |connection| connection.from == *id);
         own.map(|connection| &connection.to)
     }
 
-    /// Whether the records of one part reach another one. A part reaches itself.
+    /// Whether records can flow from `from` to `to`, directly or through other parts. True if both are the same part.
     #[must_use]
     pub fn leads(&self, from: &PartId, to: &PartId) -> bool {
         let (mut reached, mut next) = (vec![from], 0);
@@ -247,7 +251,8 @@ impl Board {
         }
     }
 
-    /// What a part that is not in the run needs, without a full stop. `None` if all parts are in the run.
+    /// Returns a hint, without a full stop, on how to connect a part that is not yet in the run. `None` if all parts
+    /// are in the run.
     #[must_use]
     pub fn next_step(&self) -> Option<String> {
         let loose = self.parts.iter().map(|part| &part.id).filter(|id| !self.is_in_run(id));
@@ -262,7 +267,7 @@ impl Board {
         })
     }
 
-    /// An id for one more part of that kind.
+    /// Returns an id with an unused default name for a new part of the given `kind`.
     #[must_use]
     pub fn spare_id(&self, kind: PartKind) -> PartId {
         let usual = match kind {
@@ -274,7 +279,7 @@ impl Board {
         PartId::new(kind, self.free_name(usual))
     }
 
-    /// Returns `usual`, or else `usual` with the first number that gives a name that no part has.
+    /// Returns the name `usual` if no part has it, and otherwise `usual` with the first free numeric suffix.
     fn free_name(&self, usual: &str) -> String {
         let (mut name, mut number) = (usual.to_owned(), 1);
         while self.parts.iter().any(|part| part.id.name == name) {
@@ -285,7 +290,8 @@ impl Board {
     }
 }
 
-/// A setup needs a group. One that is only there for that reason is no part.
+/// Whether the group is only a placeholder, added because a setup needs a group. Such a group is not shown on the
+/// board.
 fn is_spare(group: &GroupSetup) -> bool {
     let does_nothing = group.application.output_topics().next().is_none() && sink_of(group).is_none();
     group.consumers == 0 && group.name().ends_with("-readers") && does_nothing

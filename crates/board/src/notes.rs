@@ -1,4 +1,4 @@
-//! What follows from a choice, so that a designer need not test to find it out.
+//! Notes on the consequences of a design choice, so that the user need not run a test to learn them.
 
 use super::choice::Chooser;
 use partitura_engine::apps::application::FailurePolicy;
@@ -7,7 +7,7 @@ use partitura_engine::setup::Setting;
 use partitura_format::{counted, grouped, time_exact};
 
 impl Chooser<'_> {
-    /// The note on the present value of a setting; empty for most.
+    /// Returns a note on the consequences of the current value of `setting`. Empty for most settings.
     pub(super) fn note(&self, setting: &Setting) -> String {
         let note = match setting {
             _ if setting == Setting::KEY => Some(self.on_key()),
@@ -82,7 +82,8 @@ impl Chooser<'_> {
     }
 }
 
-/// `330 a second`, `one in 2 s`. `None` for work that takes no time.
+/// Formats the throughput for a processing time of `each_us` per record: `330 a second`, `one in 2 s`. `None` if
+/// `each_us` is 0.
 fn pace(each_us: Micros) -> Option<String> {
     Some(match 1_000_000_u64.checked_div(each_us)? {
         0 | 1 => format!("one in {}", time_exact(each_us)),

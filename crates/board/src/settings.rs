@@ -1,4 +1,5 @@
-//! Turns a board into the settings of a plan. Each part takes its values with it, wherever it stands in the lists.
+//! Turns a board into the settings of a plan. Each part keeps its values, even if its index among the topics or groups
+//! changes.
 
 use super::{Board, BoardPart, PartId, PartKind};
 use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup, check_nodes};
@@ -8,7 +9,7 @@ use partitura_run::plan::{configured, with_script};
 use partitura_run::{Action, Plan};
 use tiny_sort::stable::sort_by_key;
 
-/// Settings whose value is the name of a topic, and that are no connection.
+/// The settings that name a topic without being a connection on the board. They are updated when that topic is renamed.
 const OF_TOPICS: [&Setting; 4] = [
     Setting::JOIN_TABLE,
     Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
@@ -16,23 +17,23 @@ const OF_TOPICS: [&Setting; 4] = [
     Setting::QUEUE_TOPIC,
 ];
 
-/// What an edit changes beside the parts and their connections.
+/// The effects of an edit other than on the graph of parts: a rename, or chosen values.
 #[derive(Default)]
 pub(super) struct Changes {
     pub(super) renamed: Option<(PartId, PartId)>,
     pub(super) chosen: Vec<(&'static Setting, String)>,
-    /// The part that has chosen them; `None` for the cluster.
+    /// The part to which the `chosen` values apply. `None` for the cluster.
     pub(super) chosen_for: Option<PartId>,
 }
 
 /// A topic or a group of the new setup.
 struct Slot<'b> {
     name: String,
-    /// `None` for the group of a setup that has no other one.
+    /// The topic or group on the board. `None` for the placeholder group of a setup that has no other group.
     part: Option<&'b BoardPart>,
     /// The source of a topic, or the database of a group.
     attached: Option<&'b BoardPart>,
-    /// The values that follow from the board.
+    /// The setting values that the board's parts and connections imply.
     drawn: Vec<(&'static Setting, String)>,
 }
 
@@ -44,7 +45,8 @@ impl Slot<'_> {
             .any(|part| Some(&part.id) == id)
     }
 
-    /// The value of a setting. `old` is the setup that the board was read from.
+    /// Returns the value of `setting` for this topic or group in the new setup. `old` is the setup that the board was
+    /// read from.
     fn value(&self, setting: &'static Setting, old: &Setup, changes: &Changes) -> String {
         let chosen = changes
             .value_of(setting)
@@ -86,7 +88,7 @@ impl Changes {
 }
 
 impl Board {
-    /// The plan of this board. `old` is the setup that it was read from, and `before` the plan to begin with.
+    /// Builds the plan of this board, starting from the plan `before`. `old` is the setup that the board was read from.
     pub(super) fn plan(&self, before: &Plan, old: &Setup, changes: &Changes) -> Result<Plan, String> {
         let mut plan = if self.is_challenge {
             before.only_settings()
@@ -115,7 +117,7 @@ impl Board {
             }
         }
 
-        // A challenge imposes its values last. Before that, they must not hide a difference.
+        // Compare with the setup before the challenge imposes its own values, because those could hide a difference.
         let mut setup = plan.scenario.setup.clone();
         partitura_engine::setup::apply_all(&plan.settings, &mut setup).map_err(|(_, message)| message)?;
         for (scope, slots) in [(Scope::Topic, &topics), (Scope::Group, &groups)] {
@@ -215,7 +217,8 @@ impl Board {
         slots
     }
 
-    /// The settings that list the parts.
+    /// Returns the values of the settings that list the topics, groups and unconnected parts, and name the service's
+    /// topic.
     fn lists(
         &self,
         topics: &[Slot],
@@ -255,8 +258,8 @@ fn joined<'b>(ids: impl Iterator<Item = &'b PartId>) -> String {
     ids.map(|id| id.name.as_str()).collect::<Vec<_>>().join(",")
 }
 
-/// The actions that are still possible, each for the new place of its topic or group. A choice holds for the whole run,
-/// so the actions that change it go.
+/// Returns the actions that are still possible after an edit, readdressed to the new index of their topic or group. A
+/// choice holds for the whole run, so actions that change a chosen setting are dropped.
 fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], changes: &Changes) -> Vec<Action> {
     let known = with_script(new, actions);
     let moved = |action: &Action| {

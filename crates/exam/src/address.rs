@@ -2,13 +2,13 @@
 
 use std::fmt;
 
-/// A page. It is displayed as its fragment, with the `#`. The text of an [`Assignment`](crate::Assignment) is not
-/// checked yet.
+/// A page for teaching a class. Displays as its URL fragment, with the `#`. The text of an
+/// [`Assignment`](crate::Assignment) in it is not validated yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClassPage {
-    /// The ready class, with the notes for its teacher.
+    /// The ready-made class, with the notes for its teacher.
     Ready,
-    /// The slide of the ready class's part with that index. Its address counts from 1.
+    /// The slide of the ready-made class's part at this index. The number in the URL counts from 1.
     Slide(usize),
     /// A teacher chooses the parts of an assignment.
     Compose(String),
@@ -16,16 +16,16 @@ pub enum ClassPage {
     Worksheet(String),
     /// The questions of an assignment with their answers, to print.
     Answers(String),
-    /// A student's page. Without a text, it has the assignment that was opened last.
+    /// A student's page for an assignment. An empty text means the assignment that was opened last.
     Assignment(String),
-    /// *Mark a class*.
+    /// The *Mark a class* page, on which a teacher grades submissions.
     Mark,
-    /// The link of a [`HandIn`](crate::HandIn), which adds it to the marks.
+    /// The link of a student's submission ([`HandIn`](crate::HandIn)). Opening it adds the submission to the grading.
     HandIn(String),
 }
 
 impl ClassPage {
-    /// The fragment of the ready class's assignment. It is short enough to type.
+    /// The URL fragment of the ready-made class's assignment, short enough to type.
     pub const STUDENT: &str = "#class;student";
 
     /// Reads a fragment, with its `#`. `None` for any other address.
@@ -49,7 +49,7 @@ impl ClassPage {
     }
 }
 
-/// Some programs escape the signs of a link that they pass on.
+/// Decodes percent-encoded `#`, `;` and `,`, because some programs escape them when they forward a link.
 pub(crate) fn unescaped(text: &str) -> String {
     let signs = [("%23", "#"), ("%3B", ";"), ("%3b", ";"), ("%2C", ","), ("%2c", ",")];
     signs

@@ -5,15 +5,16 @@ use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{ListedLesson, Scenario};
 use std::fmt;
 
-/// The ids of its parts, each once. As text they have commas between them.
+/// A class assignment: the ids of its lessons and challenges, in order and without duplicates. As text, the ids are
+/// separated by commas.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Assignment(pub Vec<&'static str>);
 
 impl Assignment {
-    /// Reads its text.
+    /// Parses a comma-separated list of lesson and challenge ids.
     ///
     /// # Errors
-    /// The first id that is neither a lesson nor a challenge, in words without a capital or a full stop.
+    /// Returns a message about the first unknown id, as a clause for use inside a sentence.
     pub fn parse(text: &str) -> Result<Self, String> {
         let mut assignment = Self::default();
         for name in text.split(',').filter(|name| !name.is_empty()) {
@@ -24,7 +25,7 @@ impl Assignment {
         Ok(assignment)
     }
 
-    /// Adds a part at the end, unless it is there.
+    /// Appends a lesson or challenge, unless the assignment already has it.
     pub fn add(&mut self, id: &'static str) {
         self.0.extend((!self.0.contains(&id)).then_some(id));
     }
@@ -48,7 +49,7 @@ pub fn is_challenge(id: &str) -> bool {
     CHALLENGES.iter().any(|(known, _)| *known == id)
 }
 
-/// The question of a lesson, or the title of a challenge.
+/// Returns the question of the lesson `id`, or the title of the challenge `id`. Empty for an unknown id.
 #[must_use]
 pub fn title_of(id: &str) -> String {
     let question = ListedLesson::find(id).map(|lesson| lesson.question.to_owned());

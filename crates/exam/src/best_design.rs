@@ -9,7 +9,7 @@ macro_rules! files {
     };
 }
 
-/// The tests of `partitura_design` see them pass.
+/// The file of the best known design, by challenge id. The tests of `partitura_design` check that each passes.
 const FILES: [(&str, &str); 8] = files![
     "ad-clicks": "salt-and-merge",
     "ticket-sale": "retry-in-place",
@@ -29,8 +29,8 @@ pub fn best_design(challenge: &str) -> Result<Design, String> {
     Design::new(&plan_of(challenge, file_of(challenge))?)
 }
 
-/// For each demand of a challenge, the choices of that design which meet it, in sentences. They are the lines
-/// `# Demand: …` of its file. An unknown challenge has none.
+/// Returns, for each requirement of a challenge, sentences on how the best known design meets it. They are the
+/// `# Demand: …` lines of the design's file. Empty for an unknown challenge.
 pub fn best_choices(challenge: &str) -> impl Iterator<Item = &'static str> + use<> {
     file_of(challenge)
         .lines()

@@ -1,4 +1,4 @@
-//! The verdicts on the file of a design for a built-in challenge.
+//! Grades a design file for a built-in challenge.
 
 use crate::hand_in::plain;
 use crate::is_challenge;
@@ -10,19 +10,20 @@ use partitura_run::Plan;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// What the runs say about a design.
+/// The result of testing a design against a challenge: its verdicts and objections.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesignMarks {
-    /// One for each demand.
+    /// The verdict on each requirement of the challenge.
     pub verdicts: Vec<DemandVerdict>,
-    /// The titles of the objections.
+    /// The titles of the objections: the risks of the design that a run has confirmed.
     pub objections: Vec<String>,
-    /// The design's file with numbers for the names of its parts. A copy has the same, also with other names.
+    /// The design's file with topic and group names replaced by indexes, so that a copied design is detected even with
+    /// other names.
     pub(crate) outline: String,
 }
 
 impl DesignMarks {
-    /// Plays the design.
+    /// Simulates the design in `file` against a challenge, and grades it.
     ///
     /// # Errors
     /// Fails if [`plan_of`] fails, or if a fault scenario cannot be played.
@@ -56,10 +57,10 @@ impl DesignMarks {
     }
 }
 
-/// The plan of a design's file. An empty file is the design that the challenge starts with.
+/// Builds the run plan for a design file. An empty `file` gives the design that the challenge starts with.
 ///
 /// # Errors
-/// The mistakes of the file with their places, or that there is no such challenge.
+/// Returns the mistakes in the file with their locations, or a message that there is no such challenge.
 pub fn plan_of(challenge: &str, file: &str) -> Result<Plan, String> {
     let scenario = Scenario::built_in(challenge).filter(|_| is_challenge(challenge));
     let scenario = Rc::new(scenario.ok_or("there is no such challenge")?);

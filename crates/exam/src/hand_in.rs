@@ -1,4 +1,5 @@
-//! A student's name and work, as a link: `#hand-in;NAME;PACKED`. The name in front says whose a damaged link is.
+//! A student's submission as a link: `#hand-in;NAME;PACKED`. The plain name in front identifies the sender of a corrupt
+//! link.
 
 use crate::address::unescaped;
 use crate::{Assignment, ClassPage, Work, pack, unpack};
@@ -6,20 +7,20 @@ use serde::{Deserialize, Serialize};
 
 const START: &str = "#hand-in;";
 
-/// What a student hands in.
+/// A student's submission for an assignment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandIn {
-    /// One line of at most [`HandIn::MAX_NAME`] characters.
+    /// The student's name: one line of at most [`HandIn::MAX_NAME`] characters.
     pub name: String,
-    /// The first guesses and the designs.
+    /// The student's first guesses and designs.
     pub work: Work,
 }
 
 impl HandIn {
-    /// The most characters of a name.
+    /// The maximum length of a name, in characters.
     pub const MAX_NAME: usize = 60;
 
-    /// `None` without a name.
+    /// Creates a submission with a sanitised name. Returns `None` if the name is blank.
     #[must_use]
     pub fn new(name: &str, work: Work) -> Option<Self> {
         Some(Self {
@@ -29,14 +30,15 @@ impl HandIn {
         .filter(|one| !one.name.is_empty())
     }
 
-    /// The end of its link, with the `#`. A browser sends that part to no server.
+    /// Returns the URL fragment that holds the submission, with the `#`. A browser never sends a fragment to a server.
     #[must_use]
     pub fn fragment(&self) -> String {
         let name: String = form_urlencoded::byte_serialize(self.name.replace([';', '#'], " ").as_bytes()).collect();
         ClassPage::HandIn(format!("{name};{}", pack(self))).to_string()
     }
 
-    /// Each hand-in in a text, or what is wrong with it: `line 3 (Anna): …`. Other links of the page are mistakes.
+    /// Parses every submission link in `text`. A broken one gives an error such as `line 3 (Anna): …`, and so do other
+    /// links of the app.
     pub(crate) fn all_in(text: &str) -> Vec<Result<Self, String>> {
         let (text, mut found, mut line) = (unescaped(text), Vec::new(), 1);
         for (index, piece) in text.split('#').enumerate() {
@@ -69,7 +71,8 @@ impl HandIn {
     }
 }
 
-/// Leaves out what would steer a terminal, or turn the direction of the text behind it.
+/// Replaces control characters and bidirectional overrides with spaces, so that the text cannot control a terminal or
+/// reverse what follows.
 pub(crate) fn plain(text: &str) -> String {
     text.replace(
         |letter: char| letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'),

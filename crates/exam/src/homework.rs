@@ -1,21 +1,22 @@
-//! What a student has done for each assignment.
+//! Stores a student's work on each assignment.
 
 use partitura_run::guess::Given;
 use serde::{Deserialize, Serialize};
 
-/// The work on one assignment. Browsers and hand-ins have it as JSON, so the names of its fields must not change.
+/// A student's work on one assignment. It is stored as JSON in browsers and submissions, so the names of its fields
+/// must not change.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Work {
-    /// The text of its [`Assignment`](crate::Assignment).
+    /// The [`Assignment`](crate::Assignment) as text: its comma-separated ids.
     pub assignment: String,
-    /// The id of a lesson, a step from 0, and the first answer there.
+    /// The student's first answers, each as lesson id, step index and answer.
     guesses: Vec<(String, usize, Given)>,
-    /// The id of a challenge, and the file of the last design for it.
+    /// The student's latest designs, each as challenge id and design file.
     designs: Vec<(String, String)>,
 }
 
 impl Work {
-    /// The first answer at a step, from 0.
+    /// Returns the student's first answer to the question of a lesson step, if any. `step` counts from 0.
     #[must_use]
     pub fn guess(&self, lesson: &str, step: usize) -> Option<Given> {
         let found = self
@@ -40,7 +41,8 @@ impl Work {
 pub struct Homework(Vec<Work>);
 
 impl Homework {
-    /// The work on the assignment with that text. An empty text means the latest one.
+    /// Returns the work on `assignment`, or blank work if it was never opened. An empty string means the latest
+    /// assignment.
     #[must_use]
     pub fn on(&self, assignment: &str) -> Work {
         let found = self
@@ -73,14 +75,15 @@ impl Homework {
             .filter(move |work| work.assignment.split(',').any(|part| part == id))
     }
 
-    /// Only the first answer counts, also if it was *Show me*.
+    /// Records an answer to a lesson step in every assignment with that lesson. Only the first answer counts, even if
+    /// it was *Show me*.
     pub fn note_guess(&mut self, lesson: &str, step: usize, given: Given) {
         for work in self.with_part(lesson).filter(|work| work.guess(lesson, step).is_none()) {
             work.guesses.push((lesson.to_owned(), step, given));
         }
     }
 
-    /// Replaces the design in the latest assignment with that challenge.
+    /// Stores `file` as the design for `challenge`, in the latest assignment that includes the challenge.
     pub fn note_design(&mut self, challenge: &str, file: String) {
         if let Some(work) = self.with_part(challenge).next() {
             work.designs.retain(|(id, _)| id != challenge);

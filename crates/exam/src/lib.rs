@@ -1,7 +1,8 @@
-//! Work that is judged: the [`Assignment`] of a class, each student's [`HandIn`] and their [`Marking`], and a
-//! [`MockInterview`]. The crate has no I/O and no browser code.
+//! Graded work: the [`Assignment`] of a class, each student's submission ([`HandIn`]), their grading ([`Marking`]), and
+//! the [`MockInterview`]. The crate has no I/O and no browser code.
 //!
-//! **Invariant:** what is handed in or shared has guesses and designs, and no verdict. Each verdict is played again.
+//! **Invariant:** a submission or a shared link contains guesses and designs, but no verdict. Each verdict is
+//! recomputed by simulation.
 
 mod address;
 mod assignment;

@@ -1,14 +1,15 @@
-//! *Mark a class*: the hand-ins so far, and the runs that they need. The caller plays those where it likes.
+//! The state of the *Mark a class* page: the submissions so far, and the simulation runs needed to grade them. The
+//! caller decides where those run.
 
 use crate::{Assignment, DesignMarks, HandIn, is_challenge};
 use partitura_lesson::{Scenario, Solution};
 use std::rc::Rc;
 
-/// What a teacher must know about the marks.
+/// A warning for teachers about which parts of a submission can be forged.
 pub const FORGERY: &str = "Names and guesses can be forged, and a design can be copied. \
                            Its verdict cannot be forged, because it is played again.";
 
-/// A design that was handed in, by one student or by several.
+/// A design that one or more students have submitted.
 #[derive(Debug, Clone, PartialEq)]
 struct HandedDesign {
     challenge: &'static str,
@@ -16,24 +17,25 @@ struct HandedDesign {
     marks: Option<Result<Rc<DesignMarks>, String>>,
 }
 
-/// The marking of one class.
+/// The grading of one class's submissions.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Marking {
-    /// In the order in which they came.
+    /// The submissions, in the order in which they were added.
     pub hand_ins: Vec<Rc<HandIn>>,
-    /// A sentence for each entry that is not marked.
+    /// An error message for each entry that could not be graded.
     pub problems: Vec<String>,
-    /// The parts of all their assignments.
+    /// The lessons and challenges of all submitted assignments.
     pub(crate) parts: Assignment,
     pub(crate) lessons: Vec<Rc<(Scenario, Vec<Solution>)>>,
     designs: Vec<HandedDesign>,
 }
 
 impl Marking {
-    /// The most hand-ins.
+    /// The maximum number of submissions in a class.
     pub const MAX: usize = 200;
 
-    /// Adds the hand-ins of a text. One that is there already is left out. `source` is the name of its file.
+    /// Adds the submissions whose links are in `text`, skipping duplicates. `source` is the file name for error
+    /// messages.
     pub fn add(&mut self, source: &str, text: &str) {
         let (found, mut surplus) = (HandIn::all_in(text), 0);
         if found.is_empty() {
@@ -78,7 +80,7 @@ impl Marking {
             .position(|one| one.challenge == challenge && one.file == file)
     }
 
-    /// The ids of the lessons whose answers are not known yet.
+    /// Returns the ids of the assigned lessons whose solutions have not been supplied yet.
     #[must_use]
     pub fn unsolved(&self) -> Vec<&'static str> {
         let mut ids = self.parts.lessons();
@@ -86,26 +88,27 @@ impl Marking {
         ids
     }
 
-    /// Takes a lesson with its [solutions](Scenario::solutions).
+    /// Stores a lesson with its [solutions](Scenario::solutions), so that its guesses can be graded.
     pub fn solve(&mut self, lesson: Scenario, solutions: Vec<Solution>) {
         self.lessons.push(Rc::new((lesson, solutions)));
     }
 
-    /// The challenge and the file of each design that is not played yet.
+    /// Returns the challenge id and the file of each submitted design that has not been simulated yet.
     #[must_use]
     pub fn unplayed(&self) -> Vec<(&'static str, String)> {
         let waiting = self.designs.iter().filter(|one| one.marks.is_none());
         waiting.map(|one| (one.challenge, one.file.clone())).collect()
     }
 
-    /// Takes what [`DesignMarks::new`] has said about one of them.
+    /// Stores the result of [`DesignMarks::new`] for a submitted design.
     pub fn mark(&mut self, challenge: &str, file: &str, marks: Result<DesignMarks, String>) {
         if let Some(index) = self.find(challenge, file) {
             self.designs[index].marks = Some(marks.map(Rc::new));
         }
     }
 
-    /// `None` without a design, and until it is played.
+    /// Returns the grades of a student's design for `challenge`. `None` if there is no design, or if it has not been
+    /// simulated yet.
     pub(crate) fn marks_of(&self, hand_in: &HandIn, challenge: &str) -> Option<&Result<Rc<DesignMarks>, String>> {
         self.designs[self.find(challenge, hand_in.work.design(challenge)?)?]
             .marks

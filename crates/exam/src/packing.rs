@@ -1,21 +1,22 @@
-//! A value as one word for a link: JSON, in zlib, in URL-safe Base64. The checksum of zlib finds a damage.
+//! Packs a value into a string for a link: JSON, compressed with zlib, in URL-safe Base64. The zlib checksum detects
+//! corruption.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The most bytes that are unpacked.
+/// The maximum size of an unpacked value, in bytes.
 const MAX_BYTES: usize = 500_000;
 
-/// Packs a value.
+/// Encodes a value for a link: as JSON, compressed with zlib, in URL-safe Base64.
 pub fn pack(value: &impl Serialize) -> String {
     let json = serde_json::to_vec(value).expect("invariant packs-as-json: no packed type has a map");
     BASE64_URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec_zlib(&json, 6))
 }
 
-/// Reads the value at the start of a text; `None` if it is damaged. A mail program may have broken it into lines, and
-/// quoted them. Any text may follow, because zlib knows its own end.
+/// Decodes the packed value at the start of `text`, or returns `None` if it is corrupt. Line breaks and quote marks
+/// (`>`) from a mail program are ignored. Any text may follow, because a zlib stream marks its own end.
 #[must_use]
 pub fn unpack<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(&json_in(text)?).ok()

@@ -1,9 +1,9 @@
-//! One class of 45 minutes on the five subjects, with its notes and the order of its slides.
+//! A ready-made class of 45 minutes on the five subjects, with the teacher's notes and the order of its slides.
 
 use crate::{Assignment, ClassPage, is_challenge};
 use partitura_lesson::practice::PathId;
 
-/// What the students can do afterwards.
+/// The learning goals of the ready-made class.
 pub const GOALS: [&str; 4] = [
     "Say how a key decides the partition, and where Kafka guarantees ordering.",
     "Recognise a hot partition, and name the trade-off of salting.",
@@ -11,23 +11,23 @@ pub const GOALS: [&str; 4] = [
     "Choose between retries and a DLQ for a record that fails.",
 ];
 
-/// What the students need before.
+/// The knowledge and equipment that students need for the ready-made class.
 pub const PREREQUISITES: &str = "Students should know what a server, a database and a hash function are. They need no \
                                  Kafka and no programming. Each needs a phone or a laptop, and no account.";
 
-/// A part of the class.
+/// One part of the ready-made class.
 pub struct ClassPart {
     /// The part's heading.
     pub title: &'static str,
-    /// How long it takes.
+    /// The planned duration of the part.
     pub minutes: u32,
-    /// The id of its lesson or challenge.
+    /// The id of the part's lesson or challenge, if it has one.
     pub id: Option<&'static str>,
     /// How many steps of its lesson the class sees. `None` for all of them.
     pub steps: Option<usize>,
-    /// The text of its slide. A lesson has its own slides instead.
+    /// The text of the part's slide. Empty for a lesson, which has its own slides.
     pub slide: &'static str,
-    /// For the teacher.
+    /// The notes for the teacher.
     pub notes: &'static str,
 }
 
@@ -42,7 +42,7 @@ const fn lesson(title: &'static str, minutes: u32, id: &'static str, notes: &'st
     }
 }
 
-/// The parts, in their order.
+/// The parts of the ready-made class, in order.
 pub const PARTS: [ClassPart; 7] = [
     ClassPart {
         title: "Kafka in 45 minutes",
@@ -109,7 +109,7 @@ pub const PARTS: [ClassPart; 7] = [
     },
 ];
 
-/// What its students do.
+/// Returns the students' assignment for the ready-made class: all its lessons and challenges.
 #[must_use]
 pub fn assignment() -> Assignment {
     Assignment(PARTS.iter().filter_map(|part| part.id).collect())
@@ -121,7 +121,8 @@ pub fn part_of(lesson: &str) -> Option<usize> {
     PARTS.iter().position(|part| part.id == Some(lesson))
 }
 
-/// The address that presents the part with that index, with its `#`. After the last part, the notes open.
+/// Returns the URL fragment that presents the class's part at `index`, with its `#`. An index past the last part gives
+/// the teacher's notes.
 #[must_use]
 pub fn address_of(index: usize) -> String {
     match PARTS.get(index).map(|part| part.id) {

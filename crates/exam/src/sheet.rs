@@ -1,4 +1,4 @@
-//! The marks of a class as a table: names against questions and demands.
+//! The grades of a class as a table: a row for each student, and a column for each question and requirement.
 
 use crate::{DesignMarks, Marking, is_challenge};
 use partitura_design::judge::DemandState;
@@ -8,69 +8,70 @@ use partitura_lesson::{Scenario, Solution};
 use partitura_run::guess::{Given, Guess};
 use std::rc::Rc;
 
-/// One cell.
+/// One cell of the grade table: a student's result for one question or requirement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Mark {
-    /// There is no guess, or no design that can be played.
+    /// There is no guess, or no design that can be simulated.
     Missing,
-    /// The design is not played yet.
+    /// The design has not been simulated yet.
     Waiting,
-    /// The demand is met, or nobody would object.
+    /// The design meets the requirement, or has no objections.
     Right,
-    /// A guess, with its words if it is wrong. A student gets the same credit for both kinds.
+    /// A guess, with its text if it is wrong. A right and a wrong guess earn the same credit.
     Guess(Option<String>),
     /// The objections to a design.
     Wrong(String),
-    /// The design fails the demand of this column.
+    /// The design fails the requirement of this column.
     Failed(Rc<DesignMarks>),
 }
 
-/// What the cells of a column are about.
+/// The kind of a column in the grade table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ColumnKind {
     /// The guesses at a question of a lesson.
     Question,
-    /// A demand of a challenge.
+    /// A requirement of a challenge.
     Demand,
     /// The objections to the designs for a challenge.
     Objections,
 }
 
-/// A question, a demand, or the objections.
+/// A column of the grade table: a lesson's question, a challenge's requirement, or the objections to the designs.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct MarkColumn {
-    /// The id of its lesson or challenge.
+    /// The id of the column's lesson or challenge.
     pub part: &'static str,
-    /// The place of its step or of its demand, from 0.
+    /// The index of the column's lesson step or requirement.
     pub place: usize,
-    /// What its cells are about.
     pub kind: ColumnKind,
-    /// The column's words.
+    /// The column's heading.
     pub title: String,
-    /// One for each row.
+    /// The column's cells, one for each student.
     pub marks: Vec<Mark>,
 }
 
-/// One student.
+/// The row of one student in the grade table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarkRow {
-    /// What they have typed.
+    /// The name that the student typed.
     pub name: String,
-    /// Sentences on equal names and designs, and on why a design cannot be played.
+    /// Remarks on duplicate names and identical designs, and on why a design cannot be simulated.
     pub notes: Vec<String>,
 }
 
-/// The table. Its rows are in the order of [`Marking::hand_ins`], and notes name them by their number from 1.
+/// The grade table of a class. Rows are in the order of [`Marking::hand_ins`], and notes refer to them by number, from
+/// 1.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarkSheet {
     /// The students.
     pub rows: Vec<MarkRow>,
-    /// In the order of the assignment. A lesson has none until it is solved.
+    /// The columns, in the order of the assignment. A lesson has none until its solutions are known.
     pub columns: Vec<MarkColumn>,
 }
 
 impl Mark {
-    /// One character.
+    /// Returns the one-character symbol that the cell shows.
     #[must_use]
     pub fn sign(&self) -> &'static str {
         match self {
@@ -84,7 +85,7 @@ impl Mark {
 }
 
 impl MarkColumn {
-    /// The cell of a row in words.
+    /// Returns the text of this column's cell in `row`, such as `no answer` or `wrong: …`.
     #[must_use]
     pub fn words(&self, row: usize) -> String {
         match &self.marks[row] {
@@ -97,7 +98,8 @@ impl MarkColumn {
         }
     }
 
-    /// How many have it right, and the most common wrong answer. Failures are alike if they have the same hint.
+    /// Returns a summary of the column: how many students got it right, and the most common mistake. Failures with the
+    /// same hint count as the same mistake.
     #[must_use]
     pub fn summary(&self) -> String {
         let like = |one: &Mark| {
@@ -130,7 +132,7 @@ impl MarkColumn {
 }
 
 impl MarkSheet {
-    /// The marks so far.
+    /// Builds the table from the grading so far.
     #[must_use]
     pub fn new(marking: &Marking) -> Self {
         let rows = marking.hand_ins.iter().enumerate().map(|(row, one)| MarkRow {
@@ -223,8 +225,8 @@ impl MarkSheet {
         }
     }
 
-    /// The two totals of a row: the guesses made, and the demands met. A wrong guess counts like a right one, because
-    /// a student guesses before the lesson explains.
+    /// Returns the two totals of a row: the guesses made, and the requirements met. A wrong guess counts like a right
+    /// one, because a student guesses before the lesson explains.
     #[must_use]
     pub fn totals(&self, row: usize) -> [usize; 2] {
         self.count(|column| matches!(column.marks[row], Mark::Guess(_) | Mark::Right))
@@ -240,7 +242,7 @@ impl MarkSheet {
         ]
     }
 
-    /// The numbers of questions and of demands that count.
+    /// Returns the number of question columns and of requirement columns for which `counts` is true.
     fn count(&self, counts: impl Fn(&MarkColumn) -> bool) -> [usize; 2] {
         [ColumnKind::Question, ColumnKind::Demand].map(|kind| {
             self.columns
@@ -250,7 +252,7 @@ impl MarkSheet {
         })
     }
 
-    /// The table as CSV, with the byte order mark by which a spreadsheet knows UTF-8.
+    /// Returns the table as CSV, with a byte order mark so that spreadsheets detect UTF-8.
     #[must_use]
     pub fn csv(&self) -> String {
         let [guesses, demands] = self.total_titles();
@@ -284,7 +286,8 @@ impl MarkSheet {
     }
 }
 
-/// A spreadsheet takes a cell for a formula by its first sign, and in some countries it begins a cell at each `;`.
+/// Escapes a cell against formula injection. A spreadsheet detects a formula by the first character, and in some
+/// locales starts a new cell at each `;`.
 fn as_text(cell: &str) -> String {
     let quote = if cell.starts_with(|first: char| !first.is_alphabetic()) {
         "'"

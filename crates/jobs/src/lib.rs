@@ -1,4 +1,5 @@
-//! Runs without a picture. The page sends these jobs to its Web Worker, which has no lesson files of its own.
+//! Jobs that play simulations without drawing them. The page sends the jobs to its Web Worker, which has no lesson
+//! files of its own.
 
 use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
@@ -13,33 +14,33 @@ use partitura_run::{Plan, Run};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// A browser may fail with a larger file.
+/// The maximum size of an exported file. A browser may fail with a larger one.
 const MAX_EXPORT_BYTES: usize = 1_000_000_000;
-/// Pieces of an export in one reply: few enough that the progress moves, and that a reply stays small.
+/// The number of export chunks in one reply. Low enough that the progress updates often and a reply stays small.
 const PIECES_IN_A_REPLY: usize = 50;
 
-/// What the worker can do. Each job gets one reply.
+/// A task for the Web Worker. Each job gets one reply.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Job {
-    /// Makes the checks of `partitura check` on a lesson's file. The reply is [`JobReply::Mistakes`].
+    /// Runs the checks of `partitura check` on the text of a lesson file. The reply is [`JobReply::Mistakes`].
     CheckLesson(String),
     /// Finds the number that the first step of a lesson's file asks for. The reply is [`JobReply::Number`].
     AnswerQuestion(String),
-    /// Finds what changes in the first step of a lesson's file. The reply is [`JobReply::Changes`].
+    /// Finds the metrics that change during the first step of a lesson file. The reply is [`JobReply::Changes`].
     FindChanges(String),
     /// Starts to write a run as a file. The reply is the first [`JobReply::Piece`].
     StartExport(ExportJob),
-    /// The reply is the next [`JobReply::Piece`], or [`JobReply::ExportEnd`].
+    /// Continues the running export. The reply is the next [`JobReply::Piece`], or [`JobReply::ExportEnd`].
     ContinueExport,
-    /// Plays a trial. The reply is [`JobReply::Readings`].
+    /// Plays one of the advisor's trial runs. The reply is [`JobReply::Readings`].
     Trial(Trial),
     /// Plays a design in one fault scenario of its challenge. The reply is [`JobReply::Outcome`].
     Examine(SentDesign, TestRun),
     /// Runs the advisor's risk rules on a design. The reply is [`JobReply::Objections`].
     FindRisks(SentDesign),
-    /// Plays a lesson's file. The reply is [`JobReply::Solutions`].
+    /// Plays a lesson file to find the answers to its questions. The reply is [`JobReply::Solutions`].
     Solve(String),
-    /// Plays the file of a design for the challenge with that id. The reply is [`JobReply::Marks`].
+    /// Grades a design, given the id of its challenge and the text of its file. The reply is [`JobReply::Marks`].
     Mark(String, String),
     /// Plays the designs of a mock interview, and its follow-ups. The reply is [`JobReply::MockRuns`].
     FollowUp(Submission),
@@ -50,39 +51,40 @@ pub enum Job {
 pub enum JobReply {
     /// Line, column and message of each mistake. Lines and columns count from 1.
     Mistakes(Vec<(usize, usize, String)>),
-    /// The right answer.
+    /// The correct answer to a lesson's numeric question.
     Number(u64),
-    /// The most notable changes first.
+    /// The metrics that change during a lesson step, the most notable first.
     Changes(Vec<MeasureChange>),
-    /// The next lines of the file, which may be none.
+    /// The next lines of an exported file, which may be none.
     Piece {
-        /// Whole lines.
+        /// The exported text, always in whole lines.
         text: String,
-        /// How much of the run is written, from 0 to 1.
+        /// The fraction of the run that has been exported, from 0 to 1.
         progress: f64,
     },
-    /// The file is complete.
+    /// The export is complete.
     ExportEnd,
     /// A reading for each moment of a trial.
     Readings(Vec<Reading>),
-    /// What came of a fault scenario.
+    /// The result of playing a design in one fault scenario.
     Outcome(TestOutcome),
-    /// What an interviewer would object to.
+    /// The objections that an interviewer would raise to a design.
     Objections(Vec<Objection>),
-    /// The right answer for each step.
+    /// The correct answer for each step of a lesson.
     Solutions(Vec<Solution>),
-    /// The verdict on each demand.
+    /// The verdict on each requirement of a challenge.
     Marks(DesignMarks),
-    /// The verdict on each demand, and the runs of the follow-up questions.
+    /// The verdict on each requirement of a mock interview, and the runs of its follow-up questions.
     MockRuns(MockRuns),
 }
 
-/// A design with its challenge, in a form that can be sent.
+/// A design with its challenge, serialized as a link so that it can be sent to the Web Worker.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentDesign(String);
 
 impl SentDesign {
-    /// `origin` is that of the page. Without a file in it, the plan is of a built-in challenge.
+    /// Serializes the design in `plan`. The challenge file is taken from the page's `origin`, or from the built-in
+    /// challenges if `origin` has no file.
     #[must_use]
     pub fn new(plan: &Plan, origin: Option<&Origin>) -> Self {
         let built_in = CHALLENGES.iter().find(|(id, _)| *id == plan.scenario.id);
@@ -97,7 +99,7 @@ impl SentDesign {
     }
 }
 
-/// The link of a plan that needs no built-in scenario.
+/// Returns a link to `plan` that embeds the scenario `file`, so that it needs no built-in scenario.
 fn link_with_file(plan: &Plan, origin: Option<&Origin>, file: &str) -> Link {
     let mut origin = origin
         .cloned()
@@ -109,7 +111,7 @@ fn link_with_file(plan: &Plan, origin: Option<&Origin>, file: &str) -> Link {
     }
 }
 
-/// A run to export, in a form that can be sent.
+/// A run to export, serialized so that it can be sent to the Web Worker.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExportJob {
     /// The link to the run, with the lesson's file in it.
@@ -119,7 +121,8 @@ pub struct ExportJob {
 }
 
 impl ExportJob {
-    /// `origin` is that of the page. `file` is the text of the run's lesson, also if that is a built-in one.
+    /// Creates a job that exports `run`. `origin` is the page's `Origin`. `file` is the text of the run's lesson, even
+    /// if the lesson is built in.
     #[must_use]
     pub fn new(run: &Run, origin: Option<&Origin>, file: &str, furthest_us: Micros, format: ExportFormat) -> Self {
         let link = Link {
@@ -141,21 +144,21 @@ impl ExportJob {
     }
 }
 
-/// Does jobs, one after the other.
+/// Runs the Web Worker's jobs one at a time, and keeps state between them, such as an unfinished export.
 #[derive(Default)]
 pub struct JobRunner {
     export: Option<Export>,
     exported_bytes: usize,
-    /// The examiner keeps the healthy beginning of its last seed.
+    /// The examiner of the most recent design. It is reused because it caches the fault-free start of its last seed.
     examiner: Option<(SentDesign, Examiner)>,
 }
 
 impl JobRunner {
-    /// Does a job.
+    /// Runs a job and returns its reply.
     ///
     /// # Errors
     ///
-    /// A message for the page: why the run cannot be played, or that its file is too large.
+    /// A message for the page: why the run cannot be played, or that the exported file is too large.
     pub fn run(&mut self, job: &Job) -> Result<JobReply, String> {
         match job {
             Job::CheckLesson(file) => Ok(JobReply::Mistakes(check_lesson(file))),
@@ -212,7 +215,7 @@ fn check_lesson(file: &str) -> Vec<(usize, usize, String)> {
     }
 }
 
-/// The author never sees this file, so the lines of its mistakes would not help.
+/// Parses a scenario file. The error has no line numbers, because the author never sees this file.
 fn parse_clip(file: &str) -> Result<Scenario, String> {
     let messages = |errors: ScenarioErrors| errors.iter().map(|e| e.message.as_str()).collect::<Vec<_>>().join("\n");
     Scenario::parse(file).map_err(messages)

@@ -1,4 +1,4 @@
-//! The faults of a fault scenario, at other moments and on other nodes.
+//! Randomises the timing and the target nodes of a fault scenario's faults.
 
 use super::pick;
 use partitura_design::judge::Design;
@@ -19,13 +19,15 @@ pub(super) fn has_fault(fault_scenario: &FaultScenario) -> bool {
     fault_scenario.steps.iter().any(|step| !is_load(&step.action))
 }
 
-/// Returns the fault scenario with its faults delayed, and at another pace. Half of the time they strike random nodes.
+/// Returns the fault scenario with its faults delayed and their spacing scaled at random. Half of the time they hit
+/// random nodes.
 pub(super) fn at_random(fault_scenario: &FaultScenario, design: &Design, random: &mut Random) -> FaultScenario {
     let mut moved = fault_scenario.clone();
     let shift_us = random.below_u64(MAX_SHIFT_US);
     let first_us = fault_scenario.steps.first().map_or(0, |step| step.at_us);
     let last_us = fault_scenario.steps.last().map_or(0, |step| step.at_us);
-    // A demand says how long an outage lasts, so an outage only gets shorter. A stall or a cut also gets longer.
+    // A requirement fixes the length of an outage, so an outage may only get shorter. A stall or a network cut may also
+    // get longer.
     let span_us = (last_us - first_us).max(1);
     let new_span_us = 1 + random.below_u64(span_us + if fault_scenario.has_faults() { MAX_SHIFT_US } else { 0 });
     let moment = |at_us: Micros| shift_us + first_us + (at_us - first_us) * new_span_us / span_us;
@@ -43,7 +45,7 @@ pub(super) fn at_random(fault_scenario: &FaultScenario, design: &Design, random:
     moved
 }
 
-/// The nodes that stand for the roles of a fault scenario.
+/// The randomly chosen nodes that fill the roles of a fault scenario.
 struct Victims {
     consumer: u32,
     call: &'static str,
@@ -52,7 +54,7 @@ struct Victims {
 }
 
 impl Victims {
-    /// `None` for a design without consumers.
+    /// Picks the nodes at random. Returns `None` for a design without consumers.
     fn draw(design: &Design, random: &mut Random) -> Option<Self> {
         let consumers = World::new(&design.setup).consumer_count() as u32;
         let mut followers: Vec<String> = (1..=design.setup.brokers).map(|id| format!("b{id}")).collect();

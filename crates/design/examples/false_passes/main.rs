@@ -4,9 +4,9 @@
 //! cargo run --profile test -p partitura-design --example false_passes -- MINUTES [SEED]
 //! ```
 //!
-//! It varies the passing designs of the tests. A variant that passes without an objection is then played under the
-//! faults that the demands name, at random moments and on random nodes. Each one that breaks a demand there is printed
-//! as a design's file, and the exit status is 1.
+//! It varies the passing designs of the tests. A variant that passes without an objection is then run under the faults
+//! that the requirements name, at random times and on random nodes. Each one that then violates a requirement is
+//! printed as a design file, and the exit status is 1.
 
 mod faults;
 mod variants;
@@ -103,7 +103,8 @@ fn is_good(design: &Design) -> Result<bool, String> {
     Ok(examination.has_passed() && design.objections()?.is_empty())
 }
 
-/// Returns comments that describe the first run in which the design breaks a demand.
+/// Runs the design under randomised faults. Returns TOML comments that describe the first run that violates a
+/// requirement, or `None` if none does.
 fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
     for _ in 0..ROUNDS {
         let mut moved = design.clone();

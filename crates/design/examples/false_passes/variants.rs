@@ -62,7 +62,7 @@ const VALUES: &[(&Setting, &[&str])] = &[
     (Setting::WINDOW_EMIT, &["suppress", "onWindowClose"]),
 ];
 
-/// The design with one to four valid changes, each to one topic or one group.
+/// Returns the design with one to four random valid changes to its settings.
 pub(super) fn vary(original: &Plan, random: &mut Random) -> Plan {
     let mut plan = original.clone();
     let mut wanted = 1 + random.below(4);
@@ -75,7 +75,7 @@ pub(super) fn vary(original: &Plan, random: &mut Random) -> Plan {
     plan
 }
 
-/// `None` if the change that was drawn is invalid, or has no effect.
+/// Applies one random change of a setting. Returns `None` if the change is invalid or has no effect.
 fn change(plan: &Plan, random: &mut Random) -> Option<Plan> {
     let (setting, values) = *pick(VALUES, random);
     let setup = plan.setup().ok()?;

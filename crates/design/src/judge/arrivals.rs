@@ -9,29 +9,30 @@ use partitura_lesson::challenge::{DatabaseNeed, Flaw};
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
-/// What has come of the records on their way to one database.
+/// The outcomes of the source's records at one database: the latency of each, and any violations.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Arrivals {
-    /// For each record that has arrived: when it was sent, and when the database had it.
+    /// The send time and the database write time of each record that arrived.
     pub(super) waits: Vec<(Micros, Micros)>,
-    /// A moment for each case of the other flaws. That of a lost record is when it was sent.
+    /// The time of each violation, for all kinds except latency. A lost record has its send time.
     cases: BTreeMap<Flaw, Vec<Micros>>,
-    /// Whether counts have come for rows that the database does not have, such as that of a salted key.
+    /// Whether counts arrived for rows that the database should not have, such as the row of a salted key.
     pub(super) has_other_rows: bool,
 }
 
-/// A row of counts: one subject in one window.
+/// The state of one row of counts in a database: one subject in one window.
 #[derive(Default)]
 struct Row {
     sent_us: Vec<Micros>,
-    /// The last count that was written, and the highest one so far.
+    /// The last count that was written.
     count: usize,
     reached: usize,
     written_us: Option<Micros>,
 }
 
 impl Arrivals {
-    /// `dedup` is `sink.dedup`. Windows count if they end by `until_us`.
+    /// Compares the records sent with the writes to the database at index `database`. `dedup` is `sink.dedup`. Only
+    /// windows that close by `until_us` are judged.
     pub(super) fn new(
         deliveries: &Deliveries,
         database: usize,
@@ -58,7 +59,8 @@ impl Arrivals {
             .extend(std::iter::repeat_n(at_us, times));
     }
 
-    /// Each record has an effect of its own, and is known by its subject and its number.
+    /// Matches each write to a sent record by subject and sequence number, and notes invented, duplicate, out-of-order
+    /// and lost records.
     fn follow_records(&mut self, deliveries: &Deliveries, writes: &[Write], dedup: bool) {
         let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
         let mut latest = vec![0; deliveries.sent.len()];
@@ -87,7 +89,8 @@ impl Arrivals {
         }
     }
 
-    /// The n-th record of a row has arrived when its count reaches n. Without windows, a plain record adds 1.
+    /// Matches the written counts to the sent records. The n-th record of a row has arrived when the row's count
+    /// reaches n. Without windows, a plain record adds 1.
     fn follow_counts(
         &mut self,
         deliveries: &Deliveries,
@@ -129,7 +132,7 @@ impl Arrivals {
         }
     }
 
-    /// How much there is of a flaw.
+    /// Returns the number of violations of a kind, or for `Flaw::Late` the maximum latency in microseconds.
     pub(super) fn amount(&self, flaw: Flaw) -> u64 {
         match flaw {
             Flaw::Late => self
@@ -145,12 +148,13 @@ impl Arrivals {
         waits.max_by_key(|(sent_us, at_us)| at_us.saturating_sub(*sent_us))
     }
 
-    /// The moment of the first case of a flaw.
+    /// Returns the time of the first violation of a kind. `None` if there is none, and always for `Flaw::Late`.
     pub(super) fn first(&self, flaw: Flaw) -> Option<Micros> {
         self.cases.get(&flaw)?.iter().copied().min()
     }
 
-    /// The amount at each of these moments, which ascend: the age of the oldest record on its way, or the cases so far.
+    /// Samples a kind of violation at the ascending times `moments`. Each value is the count so far, or for
+    /// `Flaw::Late` the age of the oldest record in flight, in microseconds.
     pub(super) fn course(&self, flaw: Flaw, moments: impl Iterator<Item = Micros>) -> Vec<u64> {
         if flaw != Flaw::Late {
             let mut cases = self.cases.get(&flaw).cloned().unwrap_or_default();

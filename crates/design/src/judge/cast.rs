@@ -1,4 +1,4 @@
-//! Who plays the roles of a fault scenario. It strikes where it hurts most, and so no design is spared by luck.
+//! Chooses the nodes that a fault scenario targets. It picks the worst case, so that no design passes by luck.
 
 use super::Design;
 use super::deliveries::Deliveries;
@@ -11,19 +11,20 @@ use partitura_engine::setup::{GroupSetup, Scope, Setting};
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::challenge::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
 
-/// A longer stall would keep the candidate waiting. Such rare commits get an objection anyway.
+/// The maximum extension of a stall. A longer one would keep the candidate waiting, and such rare commits get an
+/// objection anyway.
 const MAX_STALL_US: Micros = 120_000_000;
-/// The time that a longer outage leaves for the last attempt at a record.
+/// The time that an extended outage adds to cover the last attempt at a record.
 const LAST_ATTEMPT_US: Micros = 1_000_000;
-/// How far the search for the next record looks ahead at a time, and at most.
+/// The step by which the search for the next record simulates ahead.
 const LOOK_AHEAD_US: Micros = 250_000;
 const MAX_LOOK_AHEAD_US: Micros = 30_000_000;
 
-/// The nodes of the roles. They are chosen once, when the fault scenario begins.
+/// The brokers and consumers that a fault scenario targets. They are chosen once, when it begins.
 pub(super) struct Cast {
-    /// The leader first.
+    /// The brokers of the targeted partition, its leader first.
     brokers: Vec<NodeId>,
-    /// By group.
+    /// The targeted consumer of each group, by group index.
     consumers: Vec<Option<NodeId>>,
 }
 
@@ -38,7 +39,7 @@ impl Cast {
         }
     }
 
-    /// The commands of a step for this design.
+    /// Translates a step of a fault scenario into the commands for this design.
     pub(super) fn commands_of(&self, step: &FaultStep, design: &Design, world: &World) -> Result<Vec<Command>, String> {
         let (setup, databases, brokers) = (&design.setup, &design.challenge.databases, &self.brokers);
         let chosen = step.database.map_or(&databases[..], |place| &databases[place..=place]);
@@ -59,7 +60,7 @@ impl Cast {
             FaultAction::BrokenRecord => {
                 let source = design.source();
                 let (partition, next) = next_record(world, source);
-                // The key matches no record. It tells the judge that this run has a broken one.
+                // The key matches no record. It tells the judge that this run has a poison pill.
                 let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY},offset:{partition}:{next}"))?;
                 let readers = (0..setup.groups.len()).filter(|group| setup.topics_of(*group).contains(&source));
                 Ok(readers.map(|group| setup.addressed(poison.clone(), group)).collect())
@@ -99,7 +100,7 @@ impl Cast {
                     .iter()
                     .find(is_end)
                     .map_or(fault_scenario.lasts_us, |end| end.at_us);
-                // A follow-up asks about an outage of exactly its length.
+                // Extend only the outages of requirements: a follow-up question is about an outage of an exact length.
                 let groups = groups.filter(|_| fault_scenarios(design, true).iter().any(is_demanded));
                 groups
                     .filter_map(|group| longer_outage_us(group, end_us - step.at_us))
@@ -111,15 +112,15 @@ impl Cast {
     }
 }
 
-/// A stall lasts until the group's timer has committed. Only with workers does a consumer poll, and so commit, while its
-/// records hang.
+/// Returns how much to extend a stall so that it spans an auto-commit. `None` without auto-commit or without several
+/// workers, because only with workers does a consumer poll, and so commit, while its records hang.
 fn longer_stall_us(group: &GroupSetup) -> Option<Micros> {
     let commits_meanwhile = group.application.workers > 1 && group.consumer.auto_commit;
     commits_meanwhile.then(|| group.consumer.auto_commit_interval_us.min(MAX_STALL_US))
 }
 
-/// An outage lasts until the retries of a database's writer have run out, if that makes it at most half as long again.
-/// No real outage ends just in time.
+/// Returns how much to extend an outage so that the database's writer runs out of retries, because no real outage ends
+/// just in time. `None` unless the writer can give up and an extension of at most half is enough.
 fn longer_outage_us(group: &GroupSetup, outage_us: Micros) -> Option<Micros> {
     let gives_up = !group.downstream.name.is_empty() && group.application.policy != FailurePolicy::Stop;
     let spare_us = retry_waits(&group.application)
@@ -129,8 +130,10 @@ fn longer_outage_us(group: &GroupSetup, outage_us: Micros) -> Option<Micros> {
     (gives_up && 2 * spare_us < outage_us).then(|| (spare_us + LAST_ATTEMPT_US).min(outage_us / 2))
 }
 
-/// An application that writes a topic has two worst moments. After a record, it holds the most results back. Inside its
-/// commit, it has written them all, and will repeat them. So every other seed moves the crash into the commit.
+/// On even seeds, moves the crash of an application that writes a topic into its commit.
+///
+/// Such an application has two worst moments to crash. After a record, it holds back the most results. Inside its
+/// commit, it has written them all, and will repeat them.
 fn inside_commit(command: Command, world: &World) -> Command {
     let has_output = |consumer| {
         let group = world.application_of(NodeId::Consumer(consumer));
@@ -148,8 +151,10 @@ fn inside_commit(command: Command, world: &World) -> Command {
     }
 }
 
-/// The partition and the offset of a record that is about to come, with the most records behind it. The past does not
-/// tell that: a producer of records without a key may just have left its partition. So a copy of the run looks ahead.
+/// Returns the partition and offset of an upcoming record, in the partition that is about to get the most records.
+///
+/// This simulates ahead on a clone of the world. Past traffic would mislead, because a producer of keyless records may
+/// just have switched partitions.
 fn next_record(world: &World, topic: usize) -> (u16, Offset) {
     let ends = |world: &World| {
         let topic = world.on_topic(topic);
@@ -172,7 +177,7 @@ fn busiest_partition(world: &World, topic: usize) -> Option<PartitionView> {
     topic.view().partitions.into_iter().max_by_key(records)
 }
 
-/// Its leader first.
+/// Returns the brokers that hold a replica of the partition, the leader first.
 fn brokers_of(PartitionView { leader, replicas, .. }: PartitionView) -> Vec<NodeId> {
     let followers = replicas.into_iter().filter(|id| Some(*id) != leader);
     leader.into_iter().chain(followers).map(NodeId::from).collect()

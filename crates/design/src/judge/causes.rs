@@ -1,4 +1,5 @@
-//! Why a run has a flaw. Lost records are explained in [`losses`], and late ones in [`waits`](super::waits).
+//! Finds the cause of a violation in a run. Lost records are explained in [`losses`], and late ones in
+//! [`waits`](super::waits).
 
 use super::arrivals::Arrivals;
 use super::hint::{Cause, Hint};
@@ -13,7 +14,8 @@ use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::challenge::{DatabaseNeed, Flaw};
 
-/// The cause, from the end of the run. `None` if records only wait.
+/// Determines the cause of a violation from the state at the end of the run. Returns `None` if the records are only
+/// delayed.
 pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
     let setup = &way.design.setup;
     match flaw {
@@ -40,7 +42,7 @@ pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> O
     }
 }
 
-/// Counts are written before they are final.
+/// Returns the cause of duplicates if a stream step emits window counts before they are final.
 fn of_updates(way: &Way) -> Option<Cause> {
     let is_final = matches!(way.database.needs, DatabaseNeed::FinalCounts(_));
     let mut steps = way.groups.iter();
@@ -65,7 +67,8 @@ fn of_repeats(way: &Way) -> Cause {
             way.records()
         ));
     }
-    // A total that comes again only replaces its row. So it is too high because of a repeat before the count.
+    // A repeated total only overwrites its row. So a total that is too high comes from a duplicate before the counting
+    // step.
     let count = count.filter(|_| way.database.needs == DatabaseNeed::Counts);
     let (groups, mut hint, harm) = match count {
         Some(count) => (
@@ -85,7 +88,8 @@ fn of_repeats(way: &Way) -> Cause {
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
         is_blind && has_transactions && read(**group, Measure::TRANSACTIONS_ABORTED) > 0
     };
-    // What a step repeats after an abort shows only to a reader of aborted records. A database is in no transaction.
+    // Work that a stream step repeats after an abort is visible only to readers of aborted records. But no transaction
+    // covers a database.
     let repeats_work = |focus: &&Focus| {
         let is_undone =
             focus.group().application.has_transactions() && focus.group().downstream.name != way.database.name;
@@ -117,7 +121,7 @@ fn of_repeats(way: &Way) -> Cause {
     hint.because(format!("{repeat}, and {harm}{remark}"))
 }
 
-/// Whether a step has restored counts that were ahead of its committed offsets.
+/// Whether a stream step has restored counts that were ahead of its committed offsets, and so counts records twice.
 fn counts_again(step: &Focus) -> bool {
     let application = &step.group().application;
     let has_changelog = matches!(application.stream.restore, Restore::Changelog | Restore::Internal);

@@ -1,28 +1,29 @@
-//! What a design costs.
+//! Calculates the monthly cost of a design.
 
 use super::Design;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::System;
 use partitura_format::{counted, grouped};
 
-/// The parts that have a price.
+/// The monthly cost of a design, and the numbers of the parts that have a price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cost {
     /// Number of brokers.
     pub brokers: u64,
-    /// The processes of all applications, those of retry topics, and the worker of Kafka Connect. Each worker behind a
-    /// consumer needs its machine, and counts as a consumer.
+    /// The number of consumers: the processes of all applications and retry topics, and the Kafka Connect worker. Each
+    /// worker behind a consumer needs its own machine, so it counts as one too.
     pub consumers: u64,
-    /// The copies of all partitions, also of retry topics and dead-letter topics.
+    /// The number of replicas of all partitions, including those of retry topics and dead-letter topics.
     pub replicas: u64,
     /// The number of replicas that belong to retry topics and DLQs.
     pub side_replicas: u64,
-    /// Dollars in a month.
+    /// The total cost, in dollars per month.
     pub total: u64,
 }
 
 impl Cost {
-    /// `3 brokers, 7 consumers and 18 replicas of partitions, 9 of them for retry topics and DLQs`
+    /// Describes the priced parts, such as `3 brokers, 7 consumers and 18 replicas of partitions, 9 of them for retry
+    /// topics and DLQs`.
     #[must_use]
     pub fn parts(&self) -> String {
         let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
@@ -39,14 +40,14 @@ impl Cost {
     }
 }
 
-/// `$1 200`
+/// Formats an amount of dollars, such as `$1 200`.
 #[must_use]
 pub fn dollars(amount: u64) -> String {
     format!("${}", grouped(amount))
 }
 
 impl Design {
-    /// What it costs, at the prices of its challenge.
+    /// Returns the design's monthly cost, at the prices of its challenge.
     #[must_use]
     pub fn cost(&self) -> Cost {
         let (setup, prices) = (&self.setup, self.challenge.prices);
@@ -58,7 +59,7 @@ impl Design {
         for (index, group) in setup.groups.iter().enumerate() {
             let roles = group.side_roles();
             side_replicas += roles.len() as u64 * copies(setup.topics_of(index)[0]);
-            // The reader of the dead letters stands for a person who looks at them.
+            // The DLQ's consumer is not charged for: it represents a person who looks at the dead letters.
             let working = roles
                 .into_iter()
                 .chain([Role::Main])

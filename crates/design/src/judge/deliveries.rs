@@ -1,4 +1,4 @@
-//! What the source has sent and what was written to the databases, from the events of a run.
+//! Collects from the events of a run what the source has sent and what was written to the databases.
 
 use super::Design;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, grown};
@@ -6,12 +6,12 @@ use partitura_engine::log::{FailureWhy, LogEntry, Timestamp};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 
-/// A record of the source.
+/// A record that the source has sent.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Sent {
-    /// When `send()` was called. For a service: when its row was committed.
+    /// The time of the `send()` call, or for a service the time when its row was committed.
     pub(super) at_us: Micros,
-    /// The time of its event, once a leader has stored it.
+    /// The record's event time, which is read from the log once a leader has appended it.
     pub(super) timestamp: Timestamp,
 }
 
@@ -20,28 +20,29 @@ pub(super) struct Sent {
 pub(super) struct Write {
     pub(super) at_us: Micros,
     pub(super) subject: KeyId,
-    /// The number of the record, or the count.
+    /// The record's sequence number within its subject, or the value of a count.
     pub(super) sequence: u32,
-    /// For a count: its timestamp, which tells its window.
+    /// The timestamp of a count, which determines its window. `None` for a plain record.
     pub(super) count_time: Option<Timestamp>,
 }
 
-/// The deliveries of one run. They grow with the workload, which the challenge bounds.
+/// The records sent and the database writes of one run. They grow with the workload, which the challenge bounds.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Deliveries {
-    /// By subject, and by sequence number from 1. A request without a row leaves a gap.
+    /// The sent records, by subject and then by sequence number, which starts at 1. A service request that committed no
+    /// row leaves a gap.
     pub(super) sent: Vec<Vec<Option<Sent>>>,
-    /// By database, in the order of time.
+    /// The writes to each database, in chronological order.
     pub(super) writes: Vec<Vec<Write>>,
-    /// When a broken record was skipped without a copy, and the index of that group.
+    /// The time and the group index for each poison pill that was skipped without a dead letter.
     pub(super) discarded: Vec<(Micros, usize)>,
-    /// By the number of a consumer: the records that it has processed.
+    /// The number of records that each consumer has processed, by consumer number.
     pub(super) processed: Vec<u64>,
-    /// By group: the place of the database that it writes.
+    /// The index of the database that each group writes to, by group index.
     databases: Vec<Option<usize>>,
-    /// The topics with counts, by name.
+    /// The names of the topics whose records are counts.
     count_topics: Vec<String>,
-    /// The subject and the number of the last record that has failed because it is broken.
+    /// The subject and sequence number of the last record that failed as a poison pill.
     broken: Option<(KeyId, u32)>,
     has_windows: bool,
     absorbed: EventId,
@@ -71,7 +72,7 @@ impl Deliveries {
         }
     }
 
-    /// Takes in the events since the last call.
+    /// Processes the trace events since the last call.
     pub(super) fn absorb(&mut self, world: &World) {
         let source = world.on_topic(partitura_lesson::challenge::Challenge::source_topic(world.setup()));
         let stamped = source.topic_id().filter(|_| self.has_windows);
@@ -106,7 +107,7 @@ impl Deliveries {
                     },
                     _,
                 ) => {
-                    // No database has to get it.
+                    // A poison pill need not reach any database, so do not count it as sent.
                     *self.place(world.dictionary().original(subject), sequence) = None;
                     self.broken = Some((subject, sequence));
                 }
@@ -131,7 +132,8 @@ impl Deliveries {
         )
     }
 
-    /// Only the log has the timestamps of records.
+    /// Copies the timestamps of the batch at `offset` from the leader's log into the sent records. Only the log has
+    /// them.
     fn stamp(&mut self, world: &World, leader: BrokerId, partition: PartitionId, offset: Offset) {
         let replica = world.replica_at(leader, partition);
         let Some(entry) = replica.and_then(|replica| replica.log().entries_from(offset).next()) else {
@@ -170,7 +172,8 @@ impl Deliveries {
     }
 }
 
-/// A record that a consumer has read is on every replica that has its offset.
+/// Looks up a consumed record's timestamp. Any replica will do, because every replica with that offset has the same
+/// record.
 fn timestamp_of(world: &World, partition: PartitionId, offset: Offset) -> Option<Timestamp> {
     let at = |entry: &LogEntry| Some(entry.batch.timestamp_at(entry.record_at(offset)?.0));
     let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));

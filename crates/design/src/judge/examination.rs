@@ -1,31 +1,31 @@
-//! The runs of one verdict: which are still to be played, and what has come of the others.
+//! Schedules the runs that test a design, and collects their outcomes.
 
 use super::{DemandState, Design, Examiner, Objection, TestOutcome, TestRun};
 use tiny_sort::stable::sort_by_key;
 
-/// The test of one design.
+/// The test of one design against its challenge: the pending runs and the outcomes so far.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Examination {
-    /// What is tested.
+    /// The design under test.
     pub design: Design,
-    /// What an interviewer would object to; `None` until [`Design::objections`] has said it.
+    /// The risks that an interviewer would object to. `None` until they are set from [`Design::objections`].
     pub objections: Option<Vec<Objection>>,
-    /// In the order of their seeds and fault scenarios, whatever the order was in which they came.
+    /// The outcomes so far, sorted by seed and fault scenario regardless of the order of arrival.
     pub(super) outcomes: Vec<TestOutcome>,
     pub(super) seeds: Vec<u64>,
-    /// The runs that are not handed out yet.
+    /// The runs that have not been given to an examiner yet.
     waiting: Vec<TestRun>,
     has_asked_more: bool,
 }
 
 impl Examination {
-    /// The examination on the seeds of the challenge.
+    /// Creates an examination that uses the challenge's seeds.
     #[must_use]
     pub fn new(design: Design) -> Self {
         Self::on_seeds(design.challenge.seeds.clone(), design)
     }
 
-    /// The examination on other seeds.
+    /// Creates an examination that uses `seeds` instead of the challenge's.
     #[must_use]
     pub fn on_seeds(seeds: Vec<u64>, design: Design) -> Self {
         let fault_scenarios = fault_scenarios(&design, true);
@@ -48,10 +48,11 @@ impl Examination {
         }
     }
 
-    /// The next run for an examiner whose last run had that seed. `None` if all are handed out.
+    /// Returns the next run for an examiner whose last run had `last_seed`, or `None` if no run is pending.
     ///
-    /// An examiner stays with its seed, whose beginning it has. Then it takes a seed that no other one has begun, and
-    /// at last helps the others. Once the design has passed, the follow-up questions come.
+    /// An examiner stays with its seed, whose fault-free beginning it has cached. Then it takes a seed that no other
+    /// examiner has started, and finally helps the others. Once the design has passed, the runs for the follow-up
+    /// questions are scheduled.
     pub fn next_run(&mut self, last_seed: Option<u64>) -> Option<TestRun> {
         if !self.has_asked_more && self.has_passed() {
             self.has_asked_more = true;
@@ -76,16 +77,16 @@ impl Examination {
         Some(run)
     }
 
-    /// Adds what has come of a run.
+    /// Records the outcome of a run.
     pub fn add(&mut self, outcome: TestOutcome) {
         let index = self.outcomes.partition_point(|other| other.run < outcome.run);
         self.outcomes.insert(index, outcome);
     }
 
-    /// Plays all runs on this thread.
+    /// Executes all runs on this thread, and finds the objections.
     ///
     /// # Errors
-    /// Those of [`Examiner::play`].
+    /// Fails if [`Examiner::play`] fails.
     pub fn play(mut self) -> Result<Self, String> {
         let (mut examiner, mut seed) = (Examiner::new(self.design.clone()), None);
         while let Some(run) = self.next_run(seed) {
@@ -96,10 +97,10 @@ impl Examination {
         Ok(self)
     }
 
-    /// Plays only what decides the demands: the first run in which one fails is its last.
+    /// Executes only the runs needed for the verdicts, skipping a run if all its requirements are already decided.
     ///
     /// # Errors
-    /// Those of [`Examiner::play`].
+    /// Fails if [`Examiner::play`] fails.
     pub fn decide(mut self) -> Result<Self, String> {
         let mut examiner = Examiner::new(self.design.clone());
         for run in std::mem::take(&mut self.waiting) {
@@ -113,13 +114,13 @@ impl Examination {
         Ok(self)
     }
 
-    /// Number of runs that the demands need.
+    /// Returns the number of runs needed to test all requirements.
     #[must_use]
     pub fn runs(&self) -> usize {
         self.seeds.len() * fault_scenarios(&self.design, true).len()
     }
 
-    /// Number of those that are played.
+    /// Returns the number of finished runs that test a requirement.
     #[must_use]
     pub fn played(&self) -> usize {
         let is_for_demands = |outcome: &&TestOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
@@ -132,7 +133,7 @@ impl Examination {
         self.has_passed() && self.objections.as_ref().is_some_and(Vec::is_empty)
     }
 
-    /// Whether nothing more will come, also no answer to a follow-up question.
+    /// Whether all runs have finished, including those for the follow-up questions.
     #[must_use]
     pub fn is_over(&self) -> bool {
         let follow_ups = if self.has_passed() {
@@ -144,7 +145,8 @@ impl Examination {
     }
 }
 
-/// The places of the fault scenarios that a demand names, or of the others.
+/// Returns the indexes of the fault scenarios that some requirement names, or, if `are_demanded` is false, of those
+/// that none names.
 pub(super) fn fault_scenarios(design: &Design, are_demanded: bool) -> Vec<usize> {
     let places = 0..design.challenge.fault_scenarios.len();
     let is_wanted = |place: &usize| design.challenge.demands_on(*place).next().is_some() == are_demanded;

@@ -1,4 +1,4 @@
-//! Plays a design in one fault scenario, on one seed, and holds what came of it against the demands.
+//! Simulates a design in one fault scenario on one seed, and checks the result against the requirements.
 
 use super::arrivals::Arrivals;
 use super::overload::Overload;
@@ -13,78 +13,79 @@ use partitura_run::link::write_action;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
-/// How often the search for the cause of a wait looks at a fault scenario, at most.
+/// The maximum number of intervals at which a fault scenario is sampled to find the cause of a delay.
 const LOOKS: u64 = 24;
 
-/// One run of an examination.
+/// One simulation run in the test of a design: a seed and a fault scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct TestRun {
-    /// All chance comes from it.
+    /// The seed for all randomness in the run.
     pub seed: u64,
-    /// The place of the fault scenario in its challenge.
+    /// The index of the fault scenario in its challenge.
     #[serde(rename = "trouble")]
     pub fault_scenario: usize,
 }
 
-/// What came of a run.
+/// The outcome of one test run of a design.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct TestOutcome {
-    /// The run.
     pub run: TestRun,
-    /// What happened to the design, as the actions of a link.
+    /// The actions applied during the run, each with its time, written as in a link.
     pub actions: Vec<(Micros, String)>,
-    /// One for each demand that names the fault scenario, or one for a follow-up question.
+    /// One finding for each requirement that names the fault scenario, or a single one for a follow-up question.
     pub findings: Vec<Finding>,
 }
 
-/// How one demand has fared in one run.
+/// The result of checking one requirement in one run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
-    /// The place of the demand; `None` for a follow-up question.
+    /// The index of the requirement, or `None` for a follow-up question.
     pub demand: Option<usize>,
-    /// The amount of each flaw that it limits, in the database that has the most.
+    /// The amount of each kind of violation that the requirement limits, as the maximum over the databases.
     pub amounts: Vec<(Flaw, u64)>,
-    /// The worst flaw that is above its limit.
+    /// The worst violation that exceeds its limit. `None` if the requirement held.
     pub failure: Option<FlawReport>,
 }
 
-/// A flaw that is above its limit.
+/// A report on a kind of violation, such as lost or late records, that exceeds its limit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FlawReport {
-    /// The flaw's kind.
+    /// The kind of violation.
     pub flaw: Flaw,
-    /// A number of records, or microseconds.
+    /// The number of affected records, or for `Flaw::Late` the maximum latency in microseconds.
     pub amount: u64,
-    /// The most that was allowed.
+    /// The largest allowed `amount`, in the same unit.
     pub limit: u64,
-    /// What became of the records on the way to the database.
+    /// The counts of what happened to the records on the path to the database.
     #[serde(rename = "fates")]
     pub outcomes: OutcomeCounts,
-    /// Whether the lost records are still on their way when the run ends.
+    /// Whether the records counted as lost are still in flight when the run ends.
     pub still_waits: bool,
-    /// Why it is there.
+    /// The cause of the violation.
     pub cause: Cause,
-    /// The flaw's amount at the start of the run, and after each quarter of a second.
+    /// The amount of the violation over time, sampled at the start of the run and then every quarter of a second.
     pub course: Vec<u64>,
 }
 
-/// Plays the runs of one design. The fault scenarios of a seed share its healthy beginning.
+/// Executes the test runs of one design. The fault scenarios of a seed share one cached, fault-free beginning.
 pub struct Examiner {
     design: Design,
     healthy: Option<Playing>,
 }
 
 impl Examiner {
-    /// An examiner that has played nothing yet.
+    /// Creates an examiner for `design`.
     #[must_use]
     pub fn new(design: Design) -> Self {
         Self { design, healthy: None }
     }
 
-    /// Plays a run to its end.
+    /// Simulates a run to its end, and checks it against the requirements.
     ///
     /// # Errors
-    /// A message if the challenge has no such fault scenario, or if one of its actions is impossible in this design.
+    /// Returns a message if the challenge has no such fault scenario, or if one of its actions is impossible in this
+    /// design.
     pub fn play(&mut self, run: TestRun) -> Result<TestOutcome, String> {
         let (design, challenge) = (&self.design, &self.design.challenge);
         let fault_scenario = challenge
@@ -127,14 +128,15 @@ struct FinishedRun<'a> {
     design: &'a Design,
     healthy: &'a Playing,
     end: &'a Playing,
-    /// By database.
+    /// The arrivals at each database, by database index.
     arrivals: Vec<Arrivals>,
     /// The end of the fault scenario.
     until_us: Micros,
 }
 
 impl FinishedRun<'_> {
-    /// `limits_for` gives the limits for the database at a place, if it has any.
+    /// Checks the run against one requirement. `limits_for` returns the limits for the database at an index, if it has
+    /// any.
     fn finding(&self, demand: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
         let (mut amounts, mut excesses) = (FlawLimits::new(), Vec::new());
         let can_be = |(flaw, _): &(Flaw, u64)| *flaw != Flaw::Discarded || has_broken_record(&self.end.world);
@@ -173,7 +175,7 @@ impl FinishedRun<'_> {
         }
     }
 
-    /// Why a record has waited between these moments.
+    /// Replays the run to find why a record was delayed between `sent_us` and `at_us`.
     fn cause_of_wait(&self, way: &Way, (sent_us, at_us): (Micros, Micros), allowed_us: Micros) -> Option<Cause> {
         let (design, start_us) = (self.design, self.healthy.world.now());
         let step_us = (self.until_us - start_us).div_ceil(LOOKS).next_multiple_of(2 * TICK_US);

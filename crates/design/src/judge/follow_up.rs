@@ -1,39 +1,40 @@
-//! An interviewer's follow-up questions about a design. The design provokes some, and the others are drawn by lot.
+//! An interviewer's follow-up questions about a design. Some are prompted by the design, and the others are picked at
+//! random.
 
 use super::examination::fault_scenarios;
 use super::{Design, Examiner, Replay};
 use partitura_engine::base::Random;
 use serde::{Deserialize, Serialize};
 
-/// How many follow-ups an interview has, and how many of them are played at most.
+/// The number of follow-up questions in an interview.
 const FOLLOW_UPS: usize = 4;
 const MAX_PLAYED: usize = 2;
 
-/// A question with choices.
+/// A multiple-choice follow-up question about a design.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FollowUp {
-    /// What the interviewer asks.
+    /// The question that the interviewer asks.
     pub question: String,
-    /// What the answer depends on, if the question does not say it all. Each is one or more sentences.
+    /// Background facts that the answer depends on and the question leaves out. Each is one or more sentences.
     pub facts: Vec<String>,
-    /// What a candidate can answer, without full stops.
+    /// The possible answers, without full stops.
     pub choices: Vec<String>,
     /// The index of the right choice.
     pub right: usize,
-    /// Why that choice is right.
+    /// The explanation of the right choice.
     pub explanation: String,
-    /// The id of the lesson that teaches it.
+    /// The id of the lesson that teaches the answer.
     pub lesson: Option<String>,
     /// The run that gives the answer. A question about a trade-off has none.
     pub replay: Option<Replay>,
 }
 
 impl Design {
-    /// The follow-ups for this design: first its trade-offs, and then fault scenarios that no demand names. The same
-    /// `seed` draws the same questions.
+    /// Returns the follow-up questions for this design: first on its trade-offs, then on fault scenarios that no
+    /// requirement names. The same `seed` gives the same questions.
     ///
     /// # Errors
-    /// Those of [`Examiner::play`].
+    /// Fails if [`Examiner::play`] fails.
     pub fn follow_ups(&self, seed: u64) -> Result<Vec<FollowUp>, String> {
         let mut random = Random::named(seed, "follow-ups");
         let mut undrawn = fault_scenarios(self, false);

@@ -1,18 +1,20 @@
 //! The hint for each cause that a verdict can name.
 //!
-//! **Invariant:** each word in backticks is a real setting that a design may choose. A hint names a setting of the
-//! simulator by its pattern, and lists it apart. `tests/challenges.rs` applies each hint.
+//! **Invariant:** each word in backticks is a real Kafka setting that a design may choose. For a simulator-only
+//! setting, a hint names the design pattern in its text, and lists the setting separately. `tests/challenges.rs`
+//! applies each hint.
 
 use partitura_engine::setup::Setting;
 use partitura_run::remedy::RemedyKind;
 use serde::{Deserialize, Serialize};
 
-/// Why a run has a flaw.
+/// The cause of a violation in a run, with a hint on how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cause {
     /// The cause as a clause, for use inside a sentence.
     pub words: String,
-    /// `None` if no choice of a design is known to help, as with the time that a failover takes.
+    /// The hint on how to fix the cause. `None` if no design choice is known to help, as with the time that a failover
+    /// takes.
     pub hint: Option<Hint>,
 }
 
@@ -24,7 +26,7 @@ impl Cause {
 
 macro_rules! hints {
     ($($name:ident, $lesson:literal, [$($setting:ident),*], $text:literal;)*) => {
-        /// What helps, without the values.
+        /// Advice on how to fix a design, without giving the values of the settings.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         pub enum Hint {
             $(#[doc = concat!("See the lesson `", $lesson, "`.")] $name,)*
@@ -34,7 +36,7 @@ macro_rules! hints {
         pub const HINTS: &[(Hint, &str, &str)] = &[$((Hint::$name, $lesson, $text)),*];
 
         impl Hint {
-            /// The settings of the simulator that its text describes without their names.
+            /// Returns the simulator-only settings that the hint's text describes without naming them.
             #[must_use]
             pub fn simulator_settings(self) -> Vec<&'static Setting> {
                 match self {
@@ -46,13 +48,13 @@ macro_rules! hints {
 }
 
 impl Hint {
-    /// The id of the built-in lesson that explains it.
+    /// Returns the id of the built-in lesson that explains the hint.
     #[must_use]
     pub fn lesson(self) -> &'static str {
         HINTS[self as usize].1
     }
 
-    /// One paragraph, with the marks of a lesson's text.
+    /// Returns the hint's text: one paragraph, in the markup of lessons.
     #[must_use]
     pub fn text(self) -> &'static str {
         HINTS[self as usize].2

@@ -1,5 +1,5 @@
-//! Why records never reach a database. The metrics at the end of the run say where they were lost, and the settings of
-//! that place give the words.
+//! Finds why records never reach a database. The metrics at the end of the run show where they were lost, and the
+//! settings of that component give the explanation.
 
 use super::arrivals::Arrivals;
 use super::hint::{Cause, Hint};
@@ -15,7 +15,7 @@ use partitura_engine::wire::Acks;
 use partitura_format::{counted, time_exact};
 use partitura_lesson::challenge::DatabaseNeed;
 
-/// `None` if the records only wait.
+/// Returns why records did not reach the database, or `None` if they are only delayed.
 pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
     (of_shape(way, arrivals))
         .or_else(|| of_service(*way.topics.first()?))
@@ -26,7 +26,7 @@ pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cau
         .or_else(|| way.groups.iter().find_map(|group| of_counts(way, *group)))
 }
 
-/// The parts cannot give the database what it needs.
+/// Returns the cause of the loss if the design's topology cannot give the database what it needs.
 fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
     let (design, database) = (way.design, way.database);
     let (name, needs) = (&database.name, database.needs.words(&design.challenge));
@@ -88,7 +88,7 @@ fn of_service(source: Focus) -> Option<Cause> {
         .then(|| Hint::Outbox.because("the service has written the row, and the event has never followed"))
 }
 
-/// A topic has lost records with a broker, or takes none since then.
+/// Returns the cause if a broker failure has made the topic lose records or stop accepting writes.
 fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
@@ -131,7 +131,7 @@ fn of_refusals(focus: Focus) -> Option<Cause> {
     })
 }
 
-/// A group has given up on records that have failed.
+/// Returns the cause of the loss if the group has given up on records that failed.
 fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
     let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
     let application = &focus.group().application;
@@ -168,7 +168,7 @@ fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
     }
 }
 
-/// A group has never got the records, or has never finished them.
+/// Returns the cause of the loss if the group never received the records, or never finished processing them.
 fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
     let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
@@ -210,7 +210,7 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
     }
 }
 
-/// A step has got the records, and they are not in its counts.
+/// Returns the cause of the loss if a stream step received the records but left them out of its counts.
 fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
@@ -221,7 +221,7 @@ fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
             "without a cache, {group} forgets some windows before it sees them closed"
         )))
     } else if has_no_late {
-        // The counts of a step that restores them are only late.
+        // If a step restores its state, its counts are only late, not wrong.
         let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Measure::MISCOUNTED) > 0;
         is_wrong.then(|| Hint::Restore.because(format!("{group} has not got its counts back after a rebalance")))
     } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {

@@ -1,10 +1,11 @@
-//! The judge of a challenge. It plays a design in each fault scenario and on each seed, and compares what the source
-//! has sent with what has reached the databases.
+//! The judge of a challenge. It simulates a design in each fault scenario and on each seed, and compares what the
+//! source has sent with what has reached the databases.
 //!
-//! An [`Examination`] hands out [`TestRun`]s, and collects their outcomes. An [`Examiner`] plays them: one in each
-//! worker of the page, or on each core of the command line.
+//! An [`Examination`] schedules [`TestRun`]s and collects their outcomes. An [`Examiner`] executes them. There is one
+//! for each worker of the page, or for each core on the command line.
 //!
-//! **Invariant:** only the run decides. The settings of a design are read to explain a flaw, and to price it.
+//! **Invariant:** only the run decides. The settings of a design are read only to explain a violation and to price the
+//! design.
 
 mod arrivals;
 mod cast;
@@ -49,21 +50,22 @@ use partitura_run::Plan;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
-/// A design with its challenge. It can be played, and sent to another thread.
+/// A person's Kafka pipeline design, with the challenge that it is for. It can be simulated, and sent to another
+/// thread.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Design {
-    /// The task.
+    /// The challenge that the design has to solve.
     pub challenge: Arc<Challenge>,
-    /// The design, with all that the challenge gives.
+    /// The design's settings, including those that the challenge prescribes.
     pub setup: Setup,
     board: Board,
 }
 
 impl Design {
-    /// The design of a plan. Its seed and its actions are no part of it.
+    /// Extracts the design from a plan, ignoring the plan's seed and actions.
     ///
     /// # Errors
-    /// A message if the plan's scenario is no challenge, or if it cannot be played.
+    /// Returns a message if the plan's scenario is not a challenge, or if it cannot be simulated.
     pub fn new(plan: &Plan) -> Result<Self, String> {
         let challenge = plan.scenario.challenge.clone();
         let challenge = challenge.ok_or_else(|| format!("{} is no challenge", plan.scenario.id))?;
@@ -75,7 +77,7 @@ impl Design {
         })
     }
 
-    /// The design's setup without the times that the challenge has shortened.
+    /// Returns the design's setup with real-world values for the times that the challenge has shortened.
     #[must_use]
     pub fn for_real_kafka(&self) -> Setup {
         let mut setup = self.setup.clone();
@@ -83,12 +85,13 @@ impl Design {
         setup
     }
 
-    /// What an interviewer would object to. It plays a short run for each objection.
+    /// Returns the risks of the design that an interviewer would object to, confirming each with a short run.
     ///
     /// # Errors
-    /// Those of [`Objection::all`].
+    /// Fails if [`Objection::all`] fails.
     pub fn objections(&self) -> Result<Vec<Objection>, String> {
-        // The rules know nothing of the challenge. To them, a group that keeps the order is one that needs it.
+        // The risk rules do not know the challenge. They read `keep_order` as a need for ordering, so set it from the
+        // requirements.
         let mut setup = self.setup.clone();
         setup
             .groups
@@ -114,7 +117,8 @@ impl Design {
         (self.setup.groups.iter()).position(|group| group.downstream.name == database.name)
     }
 
-    /// The indexes of the topics or the groups between the source and a database. None if nothing leads there.
+    /// Returns the indexes of the topics or groups, selected by `is_wanted`, on the path from the source to `database`.
+    /// Empty if there is no path.
     fn way_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> Vec<usize> {
         let source = PartId::new(PartKind::Topic, &self.setup.topics[self.source()].name);
         let goal = PartId::new(PartKind::Database, &database.name);
@@ -122,7 +126,7 @@ impl Design {
         let mut parts: Vec<_> = parts
             .filter(|part| self.board.leads(&source, &part.id) && self.board.leads(&part.id, &goal))
             .collect();
-        // In the order in which a record passes them.
+        // Sort the parts in the order in which a record passes through them.
         let before = |id| (self.board.parts.iter()).filter(move |other| self.board.leads(&other.id, id));
         sort_by_key(&mut parts, |part| before(&part.id).count());
         parts.iter().filter_map(|part| part.home).collect()
@@ -136,7 +140,8 @@ impl Design {
         self.way_to(database, |id| id.kind == PartKind::Topic)
     }
 
-    /// The parts on the way to any database, each once, in the order of [`Design::way_to`].
+    /// Returns the topics or groups on the path to any database, without duplicates, in the order of
+    /// [`Design::way_to`].
     fn on_all_ways(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
         let mut all = Vec::new();
         for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
@@ -145,7 +150,7 @@ impl Design {
         all
     }
 
-    /// Whether a topic is written with the settings of its producers. Connect and applications have their own.
+    /// Whether a topic is written with its own producer settings. Kafka Connect and applications use theirs instead.
     fn has_own_producers(&self, topic: usize) -> bool {
         let systems = &self.setup.systems;
         topic == self.source() && (systems.service_topic.is_empty() || systems.service_writes != ServiceWrites::Outbox)
@@ -158,14 +163,14 @@ impl Design {
         }
     }
 
-    /// How many copies in sync a write to a topic needs with `acks=all`.
+    /// Returns the effective `min.insync.replicas` of a topic, capped at its replication factor.
     fn min_replicas(&self, topic: usize) -> u8 {
         let topic = &self.setup.topics[topic];
         let least = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
         least.min(topic.replication_factor)
     }
 
-    /// The topic on the way to a database that survives the least. Among equals it is the first.
+    /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.
     fn weakest_topic(&self) -> usize {
         let strength = |index: &usize| {
             let (copies, waits_for_all) = (

@@ -1,4 +1,4 @@
-//! What has been too slow for the traffic of a fault scenario: a group, or a broker.
+//! Finds the consumer group or broker that was too slow for the traffic of a fault scenario.
 
 use super::Design;
 use super::hint::{Cause, Hint};
@@ -13,29 +13,30 @@ use partitura_lesson::challenge::ChallengeDatabase;
 use partitura_run::symptom::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What the load of a broker calls the records of Kafka's own topics.
+/// The label under which the records of Kafka's internal topics count towards a broker's load.
 const COMMITS: &str = "commits";
 
-/// Looks at the moments of a run, and keeps the worst.
+/// Samples a run at several times, and keeps the worst overload of a group and of a broker.
 #[derive(Default)]
 pub(super) struct Overload {
-    /// The largest backlog of a group that gets more than it can handle, as microseconds of work, and its cause.
+    /// The largest backlog of an overloaded group, in microseconds of work, with its cause.
     of_group: Option<(Micros, Cause)>,
     /// The largest backlog with any cause other than an overloaded group, as microseconds of work, and that cause.
     of_backlog: Option<(Micros, Cause)>,
-    /// The most records of the design that a broker at its limit has stored in a second, and that cause.
+    /// The highest rate of records per second, without internal topics, that a saturated broker has stored, with the
+    /// cause to report.
     of_broker: Option<(u64, Cause)>,
-    /// By the index of a topic: the first moment, and the records of each partition until then.
+    /// The time of the first sample and each partition's log end offset at that time, by topic index.
     first_ends: BTreeMap<usize, (Micros, Vec<u64>)>,
-    /// The last moment, and the records of each broker until then.
+    /// The time of the last sample, and the records that each broker had stored by then.
     stored: Option<(Micros, StoredRecords)>,
 }
 
-/// By broker and topic: the records that it has got, as leader and as follower.
+/// The number of records that a broker has appended for a topic, as leader and as follower.
 type StoredRecords = BTreeMap<(BrokerId, String), u64>;
 
 impl Overload {
-    /// Takes in a moment that is later than the last one.
+    /// Takes a sample of `world`, which must be later than the previous one.
     pub(super) fn look(&mut self, design: &Design, database: &ChallengeDatabase, world: &World) {
         let way = Way::new(design, database, world);
         for &focus in &way.groups {
@@ -51,9 +52,11 @@ impl Overload {
         self.look_at_brokers(design, world);
     }
 
-    /// The cause, if a part has got more than it can handle. A record may wait for `allowed_us`.
+    /// Returns the cause of the overload, or `None` if no group or broker was overloaded. `allowed_us` is the latency
+    /// allowed for a record.
     pub(super) fn cause(&self, design: &Design, allowed_us: Micros) -> Option<Cause> {
-        // Consumers commit less often when commits are slow. So a broker that is full of them holds up little.
+        // Consumers commit less often when commits are slow, so a broker that is saturated by commits delays few
+        // records.
         let is_full = |(records, _): &&(u64, Cause)| 5 * records >= 4 * design.challenge.broker_records_per_s;
         let (group, broker) = (self.of_group.as_ref(), self.of_broker.as_ref());
         let worst = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
@@ -61,7 +64,7 @@ impl Overload {
         worst.map(|(_, cause)| cause.clone())
     }
 
-    /// The records per second that each partition of a topic has got since the first look, from any writer.
+    /// Returns the records per second appended to each partition of a topic since the first sample, by any writer.
     fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
         let end = |index| focus.leader_of(index).map_or(0, |leader| leader.log().end());
         let (now, ends) = (focus.now(), (0..focus.topic().partitions).map(end));
@@ -72,7 +75,7 @@ impl Overload {
         added.map(|records| records as f64 / seconds).collect()
     }
 
-    /// The largest backlog of a group that could handle its traffic.
+    /// Returns the cause of the largest backlog of a group that was not overloaded, if there was one.
     pub(super) fn backlog(self) -> Option<Cause> {
         self.of_backlog.map(|(_, cause)| cause)
     }
@@ -129,7 +132,7 @@ fn stored_records(world: &World) -> StoredRecords {
     stored
 }
 
-/// Whether a group gets more than it can handle, and why records pile up in front of it.
+/// Returns whether a group is overloaded, and why its lag grows. `None` if it has no significant backlog.
 fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let (setup, rows) = (focus.group(), focus.view().partitions);
     let each_us = setup.application.processing_us.max(1);
@@ -161,8 +164,10 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     ))
 }
 
-/// Why the consumer of a partition gets more than it can handle, if it does. The rates are those of each partition
-/// since the fault scenario began, because chance can double those of the last seconds, which a [`Bottleneck`] has.
+/// Returns why the consumer of a partition is overloaded, or `None` if it is not.
+///
+/// `rates` are the records per second of each partition since the fault scenario began. A [`Bottleneck`] has only the
+/// rates of the last seconds, which chance can double.
 fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
     let (view, setup) = (focus.view(), focus.group());
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
@@ -205,7 +210,8 @@ fn shared_by(way: &Way, focus: Focus, partition: u16) -> String {
     format!("; {} share that partition", listed(names))
 }
 
-/// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.
+/// Returns a hint and a clause about a design choice that makes a backlog worse, if there is one. `is_uneven` means
+/// that all consumers together would be fast enough.
 fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, String)> {
     let (application, topic) = (&focus.group().application, focus.topic());
     let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
@@ -230,7 +236,8 @@ fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, Strin
     }
 }
 
-/// A group that leaves partitions of a topic empty: plain consumers keep the number of a record's partition.
+/// Returns the name of a group that writes to only some partitions of `topic`: its inputs have fewer, and a plain
+/// consumer keeps each record's partition number.
 fn narrow_writer(design: &Design, topic: usize) -> Option<&str> {
     let setup = &design.setup;
     let is_narrow = |group: &usize| {

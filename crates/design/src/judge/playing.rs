@@ -1,4 +1,4 @@
-//! One run of a design: its healthy beginning, a fault scenario, and the wait for the last records.
+//! One run of a design: its fault-free beginning, a fault scenario, and the wait for the last records.
 
 use super::Design;
 use super::arrivals::Arrivals;
@@ -13,19 +13,20 @@ use partitura_engine::trace::ProcessFault;
 use partitura_lesson::challenge::{FaultAction, FaultScenario, FaultStep, Flaw};
 use partitura_run::{Action, Plan};
 
-/// How often the run looks for consumers that have crashed, and the time between two points of a course.
+/// The interval at which the run checks for crashed consumers, and at which violations are sampled.
 pub(super) const TICK_US: Micros = 250_000;
-/// A consumer that has crashed starts again after this time, as its supervisor would see to.
+/// The delay after which a crashed consumer is restarted, as its supervisor would do.
 const RESTART_US: Micros = 2_000_000;
 /// A record that has not arrived this long after the fault scenario counts as lost. It is more than
 /// `delivery.timeout.ms`.
 pub(super) const PATIENCE_US: Micros = 130_000_000;
-/// The run continues for this long and one write after the last record has arrived, because a repeat may follow it.
+/// The time for which the run continues after the last record has arrived, plus one database write, because a duplicate
+/// may follow.
 const AFTERMATH_US: Micros = 2_000_000;
-/// Inputs between two looks at the events, of which the trace keeps only the last.
+/// The number of simulation inputs handled between two reads of the trace, which keeps only the latest events.
 const SLICE: u32 = 256;
 
-/// A run in progress.
+/// A test run of a design in progress.
 #[derive(Clone)]
 pub(super) struct Playing {
     pub(super) world: World,
@@ -36,7 +37,7 @@ pub(super) struct Playing {
 }
 
 impl Playing {
-    /// The run up to the moment at which the fault scenarios begin.
+    /// Simulates the design without faults, up to the time at which the fault scenarios begin.
     pub(super) fn healthy(design: &Design, seed: u64) -> Self {
         let mut setup = design.setup.clone();
         setup.seed = seed;
@@ -51,8 +52,8 @@ impl Playing {
         playing
     }
 
-    /// Plays the actions of a later run from here, and shows the world at each of these moments, which ascend. Returns
-    /// the world at the last one.
+    /// Replays the actions of the run `later` from this state, and calls `look` at each of the ascending times
+    /// `moments`. Returns the world at the last one.
     pub(super) fn replay(&self, later: &Self, moments: &[Micros], mut look: impl FnMut(&World)) -> World {
         let (mut world, mut actions) = (
             self.world.clone(),
@@ -80,7 +81,7 @@ impl Playing {
         })
     }
 
-    /// Whether attempts have failed at random.
+    /// Whether the run has injected random processing failures.
     pub(super) fn has_random_failures(&self) -> bool {
         (self.actions.iter()).any(|action| matches!(action.command.split().1, Command::FailurePercent(1..)))
     }
@@ -93,7 +94,7 @@ impl Playing {
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
         let cast = Cast::new(design, &self.world, &self.deliveries);
-        // All that follows an extended fault comes that much later.
+        // An extended fault delays all later steps by its extension.
         let (mut delay_us, mut extension) = (0, None);
         for step in fault_scenario.steps.iter().chain(&ending(design, fault_scenario)) {
             if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
@@ -104,7 +105,7 @@ impl Playing {
             for command in cast.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
                     (Ok(()), _) => self.act(command),
-                    // A design without Connect is spared its crash.
+                    // A design without Kafka Connect skips the crash of Connect.
                     (
                         Err(_),
                         Command::Process {
@@ -120,7 +121,7 @@ impl Playing {
         self.advance(end_us);
         let workload = &design.setup.topics[design.source()].workload;
         if design.challenge.window_us() > 0 {
-            // Only later records close a window, and late ones are still to come.
+            // Keep the workload running: only later records close a window, and late ones are still to come.
             self.advance(end_us + if workload.late_percent > 0 { workload.late_us } else { 0 });
         } else if design.setup.systems.service_topic.is_empty() {
             self.act(design.setup.addressed(Command::Rate(0), design.source()));
@@ -145,7 +146,8 @@ impl Playing {
         self.advance(self.world.now() + AFTERMATH_US + writes.max().unwrap_or(0));
     }
 
-    /// Whether the groups have got over their crashes. Until then, a repeat can come although no record is missing.
+    /// Whether the groups have recovered from their crashes. Until then, a duplicate can still arrive although no
+    /// record is missing.
     fn has_recovered(&self, design: &Design) -> bool {
         let groups = (0..design.setup.groups.len()).filter(|group| self.has_restarted(*group));
         let mut groups = groups.map(|group| self.world.on(design.setup.topics_of(group)[0], group));
@@ -180,14 +182,14 @@ impl Playing {
         self.actions.push(Action { at_us, command });
     }
 
-    /// Plays up to a moment, and starts the consumers again that crash on the way.
+    /// Simulates up to `until_us`, restarting the consumers that crash on the way.
     fn advance(&mut self, until_us: Micros) {
         while self.world.now() < until_us {
             let now = until_us.min((self.world.now() / TICK_US + 1) * TICK_US);
             self.run_until(now);
             for number in (1..=u8::MAX).take(self.world.consumer_count()) {
                 let node = NodeId::Consumer(number);
-                // A link has room for only this many actions.
+                // A link can hold only a limited number of actions.
                 let has_room = self.actions.len() < Plan::MAX_ACTIONS / 2;
                 let is_known = self.restarts.iter().any(|(other, _)| *other == number);
                 if self.world.process_of(node) == Some(ProcessState::Crashed) && has_room && !is_known {
@@ -215,7 +217,7 @@ impl Playing {
     }
 }
 
-/// The steps that set back what a fault scenario has changed, so that it lasts no longer than it says.
+/// Returns the steps that restore the settings that a fault scenario has changed, so that it ends on time.
 fn ending(design: &Design, fault_scenario: &FaultScenario) -> Vec<FaultStep> {
     let mut ending: Vec<FaultStep> = Vec::new();
     for step in &fault_scenario.steps {

@@ -9,22 +9,22 @@ use partitura_run::{Action, Plan};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// A replay shows this long before each event, and this long after it.
+/// The time that a replay shows before each event.
 const LEAD_US: Micros = 1_000_000;
 const TRAIL_US: Micros = 2_000_000;
-/// A shorter wait is played.
+/// The shortest idle period that a replay skips.
 const MIN_SKIP_US: Micros = 3_000_000;
 
-/// A run of a fault scenario, to watch.
+/// A test run of a fault scenario, for a person to watch.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
     /// The title of its fault scenario.
     pub title: String,
     /// The title of the challenge's requirement that the replay tests. `None` for an interviewer's follow-up question.
     pub demand: Option<String>,
-    /// Where to begin to watch.
+    /// The simulated time at which the replay starts.
     pub from_us: Micros,
-    /// What goes wrong, if anything does.
+    /// The violation that the run shows, if any.
     pub report: Option<FlawReport>,
     seed: u64,
     actions: Vec<(Micros, String)>,
@@ -42,10 +42,10 @@ impl Replay {
         }
     }
 
-    /// The plan that plays it. `design` is the plan that was tested.
+    /// Builds the plan that reproduces the run. `design` is the plan that was tested.
     ///
     /// # Errors
-    /// A message if an action cannot be read.
+    /// Returns a message if an action cannot be parsed.
     pub fn plan(&self, design: &Plan) -> Result<Plan, String> {
         let (mut plan, ids) = (design.only_settings(), design.setup()?.broker_ids);
         plan.seed = self.seed;
@@ -56,7 +56,8 @@ impl Replay {
         Ok(plan)
     }
 
-    /// The amount of the flaw at a moment of the run.
+    /// Returns the amount of the violation at `now`: a number of records, or microseconds for `Flaw::Late`. Returns 0
+    /// if the run has no violation.
     #[must_use]
     pub fn amount_at(&self, now: Micros) -> u64 {
         let course = self.report.as_ref().map_or(&[][..], |report| &report.course);
@@ -67,8 +68,8 @@ impl Replay {
             .unwrap_or(0)
     }
 
-    /// The spans of virtual time in which the run only waits, in ascending order. They lie between its actions, and
-    /// before the moment at which its flaw passes the limit.
+    /// Returns the idle periods that the replay can skip, in ascending order. They are between its actions, and before
+    /// its violation exceeds the limit.
     #[must_use]
     pub fn waits(&self) -> Vec<Range<Micros>> {
         let failure_us = self.report.as_ref().and_then(|report| {

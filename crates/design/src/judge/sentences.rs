@@ -16,8 +16,8 @@ use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed, FaultAction};
 const SLOW_WRITE_US: Micros = 100_000;
 
 impl Examination {
-    /// Five statements of a few sentences each: on throughput, the key, durability, delivery and failed records. Only
-    /// a design that has passed without an objection has them.
+    /// Returns five short statements that present the design: on throughput, the key, durability, delivery and failed
+    /// records. `None` unless it has passed without an objection.
     #[must_use]
     pub fn sentences(&self) -> Option<[String; 5]> {
         self.is_good().then(|| self.design.sentences())
@@ -41,7 +41,7 @@ impl Design {
         !self.setup.systems.service_topic.is_empty()
     }
 
-    /// The records that come each second on a normal day.
+    /// Returns the normal rate of the source, in records per second.
     #[must_use]
     pub fn usual_rate(&self) -> u64 {
         match self.has_service() {
@@ -50,7 +50,7 @@ impl Design {
         }
     }
 
-    /// The most records a second that a demand tests. It is at least the usual rate.
+    /// Returns the highest rate that a requirement tests, in records per second. It is at least the usual rate.
     #[must_use]
     pub fn peak_rate(&self) -> u64 {
         let tested = fault_scenarios(self, true).into_iter();
@@ -64,7 +64,7 @@ impl Design {
         rates.fold(self.usual_rate(), u64::max)
     }
 
-    /// The usual rate, and the highest one that a demand tests.
+    /// Describes the usual rate, the peak rate that a requirement tests, and the number of partitions.
     pub(super) fn load(&self) -> String {
         let (source, usual) = (self.source(), self.usual_rate());
         let peak = match self.peak_rate() {
@@ -82,7 +82,7 @@ impl Design {
         )
     }
 
-    /// What each group on the way to a database does.
+    /// Describes what each group on the path to a database does.
     pub(super) fn work(&self) -> String {
         let groups = self.on_all_ways(Self::groups_to).into_iter();
         let work = joined(groups.map(|group| self.work_of(&self.setup.groups[group])), " ");
@@ -110,7 +110,7 @@ impl Design {
                 "A write to {sink} takes {write}, so one thread handles about {} a second. {size}.",
                 grouped(1_000_000 / write_us)
             ),
-            // Only slow work can come near the limit for one poll.
+            // Only slow writes can come near `max.poll.interval.ms`.
             _ => format!(
                 "A write to {sink} takes {write}. {size}. With max.poll.records={}, each poll stays within \
                  max.poll.interval.ms.",
@@ -119,7 +119,8 @@ impl Design {
         }
     }
 
-    /// The key that decides the partition of a record in the first topic. It is no key if the producers ignore it.
+    /// Returns the key rule that decides a record's partition in the source topic. That is `KeyRule::None` if the
+    /// producers' partitioner ignores the key.
     pub(super) fn effective_key(&self) -> &KeyRule {
         let topic = &self.setup.topics[self.source()];
         let is_hashed = (topic.producer.partitioners.iter()).all(|class| class.by_key().hash().is_some());
@@ -173,7 +174,7 @@ impl Design {
         }
     }
 
-    /// A design is as durable as its weakest topic.
+    /// Describes the design's durability, which is that of its weakest topic.
     fn durability(&self) -> String {
         let (index, record) = (self.weakest_topic(), &self.challenge.record);
         let factor = self.setup.topics[index].replication_factor;
@@ -202,7 +203,7 @@ impl Design {
         }
     }
 
-    /// The delivery semantics, from the service to each database.
+    /// Describes the delivery semantics, from the service to each database.
     fn delivery(&self) -> String {
         let record = &self.challenge.record;
         let service = self.has_service().then(|| match self.setup.systems.service_writes {
@@ -224,7 +225,7 @@ impl Design {
         )
     }
 
-    /// The weakest guarantee of the stream steps. `None` if the design has none.
+    /// Describes the weakest processing guarantee among the stream steps. `None` if the design has no stream step.
     fn processing_guarantee(&self) -> Option<String> {
         let groups = self.on_all_ways(Self::groups_to).into_iter();
         let groups = groups.map(|group| &self.setup.groups[group]);
@@ -236,7 +237,8 @@ impl Design {
         Some(format!("The stream processing runs {guarantee}."))
     }
 
-    /// What follows "Delivery is". `None` if no group writes to the database.
+    /// Describes the delivery semantics of a database, to complete a sentence such as "Delivery to the mail sink is".
+    /// `None` if no group writes to it.
     fn semantics_of(&self, database: &ChallengeDatabase) -> Option<String> {
         let group = &self.setup.groups[self.writer_of(database)?];
         let gets_counts = self.gets_counts(database);
@@ -256,7 +258,7 @@ impl Design {
         })
     }
 
-    /// What happens to a record that a consumer cannot process. Groups are named only if they differ.
+    /// Describes what happens to a record that a consumer cannot process. Groups are named only if they differ.
     pub(super) fn failures(&self) -> String {
         let is_ordered = matches!(self.effective_key(), KeyRule::Subject | KeyRule::Compound { .. });
         let groups = self.on_all_ways(Self::groups_to).into_iter();
@@ -287,12 +289,12 @@ impl Design {
     }
 }
 
-/// A database as one would say it: `the ledger sink`.
+/// Names a database for use in a sentence: `the ledger sink`.
 fn sink(database: &str) -> String {
     format!("the {database} sink")
 }
 
-/// Takes pairs of a statement and a name, and lists the distinct names of each statement.
+/// Groups pairs of a statement and a name by statement, and joins the distinct names of each into a list.
 fn together(pairs: impl Iterator<Item = (String, String)>) -> impl Iterator<Item = (String, String)> {
     let mut all: Vec<(String, Vec<String>)> = Vec::new();
     for (statement, name) in pairs {
@@ -305,7 +307,7 @@ fn together(pairs: impl Iterator<Item = (String, String)>) -> impl Iterator<Item
     all.into_iter().map(|(statement, names)| (statement, listed(names)))
 }
 
-/// The sentence for a group that writes a topic.
+/// Describes the work of a group that writes a topic, in one sentence.
 fn stream_step(group: &GroupSetup) -> String {
     let stream = &group.application.stream;
     let work = match stream.operation {
@@ -329,7 +331,8 @@ fn stream_step(group: &GroupSetup) -> String {
     format!("A stream processor with {instances} {work}.")
 }
 
-/// Sentences that begin with "I", so that they can follow "For the mail sink,".
+/// Describes how an application handles a failed record. The text begins with "I", so that it can follow "For the mail
+/// sink,".
 fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
     let (stream, waits) = (&application.stream, retry_waits_text(application));
     let has_dlq = application.has_dead_letters() || stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();

@@ -1,10 +1,11 @@
-//! The terms of a challenge in words, before anything is played.
+//! Describes the conditions of a challenge in text, before anything is simulated.
 
 use super::dollars;
 use partitura_format::{capitalised, grouped, time_exact};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
 
-/// What a demand is tested in, and its limits: `One ad goes viral: none missing, at most 3 s late.`
+/// Describes the fault scenarios and limits of a requirement: `One ad goes viral. None missing, at most 3 s late.` For
+/// a cost requirement, lists the prices.
 #[must_use]
 pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     let DemandTest::Played {
@@ -43,7 +44,8 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     format!("{}. {}.", fault_scenarios.join(". "), capitalised(&limits.join(", ")))
 }
 
-/// What no design can change: the time for the work, the limit of a broker, and the length of faults.
+/// Describes the conditions that no design can change: processing times, the capacity of a broker, and the length of
+/// faults.
 #[must_use]
 pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let databases = challenge.databases.iter().map(|database| {
@@ -62,7 +64,7 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     databases.chain(capacity_terms(challenge)).chain([restart]).collect()
 }
 
-/// How much a stream step and a broker can handle.
+/// Describes the capacity of a stream step and of a broker.
 pub(super) fn capacity_terms(challenge: &Challenge) -> impl Iterator<Item = String> {
     let step = format!(
         "Any other step takes {} for each record.",

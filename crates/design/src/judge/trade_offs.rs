@@ -1,4 +1,4 @@
-//! The follow-ups that a design's own choices provoke: each asks what a choice costs, or where it ends.
+//! Follow-up questions about a design's own choices. Each asks about the cost or the limit of one choice.
 
 use super::follow_up::draw;
 use super::{Design, FollowUp};
@@ -38,8 +38,8 @@ impl TradeOff {
 }
 
 impl Design {
-    /// Up to `count` questions. An interviewer always asks about a split key and about retry topics. The other choices
-    /// of the design are drawn by lot, and questions that fit any design come last.
+    /// Returns up to `count` questions about the design's trade-offs. Those on a split key and on retry topics come
+    /// first, then those on its other choices in random order, and last those that fit any design.
     pub(super) fn trade_offs(&self, count: usize, random: &mut Random) -> Vec<FollowUp> {
         let certain = [self.on_split_key(), self.on_retry_topics()];
         let likely = [
@@ -62,7 +62,7 @@ impl Design {
         asked.into_iter().map(|one| one.into_follow_up(random)).collect()
     }
 
-    /// The first group on the way to a database that has this property.
+    /// Returns the first group on the path to any database for which `has` is true.
     fn group_with(&self, has: impl Fn(&GroupSetup, &ApplicationConfig) -> bool) -> Option<&GroupSetup> {
         let mut groups = self
             .on_all_ways(Self::groups_to)

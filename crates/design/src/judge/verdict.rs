@@ -1,4 +1,4 @@
-//! The verdict on each demand, in words and numbers.
+//! The verdict on each requirement of a challenge, as text and metrics.
 
 use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
@@ -9,42 +9,44 @@ use partitura_lesson::{Glossary, Span, Text};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
-/// Whether a demand is met.
+/// Whether a design meets a requirement of its challenge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DemandState {
-    /// Runs are still to come, and none has failed.
+    /// Some runs are still pending, and none has failed so far.
     Open,
-    /// The demand holds in all its runs.
+    /// The requirement holds in all its runs.
     Met,
-    /// The demand fails in at least one.
+    /// The requirement is violated in at least one run.
     Failed,
 }
 
-/// What the runs say about one demand, or about a follow-up question.
+/// The result of the test runs for one requirement, or for one follow-up question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // Plain data.
 pub struct DemandVerdict {
-    /// Whether it is met.
     pub state: DemandState,
-    /// The start of the sentence of a failed demand, with its metric: `14 s late`. Otherwise it is empty.
+    /// The start of the verdict's sentence, with the metric that failed: `14 s late`. Empty unless the requirement has
+    /// failed.
     #[serde(rename = "figure")]
     pub metric: String,
-    /// The rest of the sentence.
+    /// The part of the verdict's sentence that follows `metric`.
     pub rest: String,
-    /// The demand's runs so far.
+    /// The number of runs played so far for this requirement.
     pub runs: usize,
-    /// The number of runs in which the demand fails.
+    /// The number of runs that violate the requirement.
     pub failed_runs: usize,
-    /// The largest amount of each flaw that it limits. A worker does not send them.
+    /// The worst measured amount of each kind of violation that the requirement limits. A Web Worker does not send this
+    /// field.
     #[serde(skip)]
     pub amounts: FlawLimits,
-    /// What helps against the cause that the sentence names.
+    /// The remedy for the cause that the verdict names.
     pub hint: Option<Hint>,
-    /// The worst run, if it fails in one.
+    /// The replay of the worst run, or `None` if no run has failed.
     pub replay: Option<Replay>,
 }
 
 impl DemandVerdict {
-    /// The whole sentence.
+    /// Returns the verdict as one sentence: `metric` followed by `rest`.
     #[must_use]
     pub fn sentence(&self) -> String {
         format!("{}{}", self.metric, self.rest)
@@ -62,14 +64,14 @@ impl DemandVerdict {
         (self.state == DemandState::Failed && !parts.is_empty()).then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
     }
 
-    /// The id of the lesson that helps.
+    /// Returns the id of the lesson to recommend: the requirement's own, or else the hint's.
     #[must_use]
     pub fn lesson(&self, demand: &Demand) -> Option<&'static str> {
         demand.lesson.or(self.hint.map(Hint::lesson))
     }
 }
 
-/// The name of a flaw as a label, and an amount of it: `Late by` and `14 s`.
+/// Returns a label for the kind of violation, and `amount` formatted for that kind: `Late by` and `14 s`.
 #[must_use]
 pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
     let label = match report.flaw {
@@ -85,7 +87,7 @@ pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
 }
 
 impl Examination {
-    /// The verdict on each demand, as far as its runs are played.
+    /// Returns the verdict on each requirement, based on the runs played so far.
     #[must_use]
     pub fn verdicts(&self) -> Vec<DemandVerdict> {
         let demands = self.design.challenge.demands.iter().enumerate();
@@ -104,14 +106,14 @@ impl Examination {
         verdicts.collect()
     }
 
-    /// Whether all demands are met.
+    /// Whether all runs have been played and all requirements are met.
     #[must_use]
     pub fn has_passed(&self) -> bool {
         self.played() == self.runs() && self.verdicts().iter().all(|one| one.state == DemandState::Met)
     }
 
-    /// The follow-up questions that are played, each with its title. They are judged by the laxest limits that
-    /// the demands have for each database.
+    /// Returns the title and verdict of each follow-up question played so far. They are judged by the most permissive
+    /// limits that the requirements set for each database.
     #[must_use]
     pub fn follow_ups(&self) -> Vec<(&str, DemandVerdict)> {
         let challenge = &self.design.challenge;
@@ -213,8 +215,8 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
     }
 }
 
-/// What became of that many records that a database lacks: `refused`, or `missing, with 2 acknowledged and lost and 7
-/// refused`. Records that a group has skipped or never read are only `missing`.
+/// Describes what happened to the `records` that are missing from a database: `refused`, or `missing, with 2
+/// acknowledged and lost and 7 refused`. Records that a group has skipped or never read are just `missing`.
 pub(super) fn how_missing(records: u64, counts: OutcomeCounts) -> String {
     let mut outcomes = vec![
         DeliveryOutcome::Lost,
@@ -238,7 +240,7 @@ fn allowed(report: &FlawReport) -> String {
     }
 }
 
-/// The metrics of a demand that is met.
+/// Returns a sentence with the metrics of a requirement that is met.
 fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
     let amount = |flaw| amounts.get(&flaw).copied().unwrap_or(0);
     let counts = [

@@ -1,4 +1,5 @@
-//! Why records wait. The end of a run no longer shows that, so the run is played again up to the wait.
+//! Finds out why records are delayed. The end of a run no longer shows the cause, so the run is replayed up to the
+//! delay.
 
 use super::hint::{Cause, Hint};
 use super::overload::Overload;
@@ -12,12 +13,12 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_format::{counted, time_exact};
 
-/// A wait that the design has chosen: about how long it is, and it in words.
+/// A delay that the design's own settings cause: its approximate length and its description.
 type Hold = (Micros, Cause);
 
-/// The main reason. `way` is in the middle of the wait.
+/// Returns the main cause of a delay. `way` must show the run in the middle of that delay.
 ///
-/// A part that stands still comes first, and then a chosen wait that alone is longer than `allowed_us`.
+/// A stalled topic or group takes priority, followed by a configured delay that alone reaches `allowed_us`.
 pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<Cause> {
     let holds = way.groups.iter().flat_map(|group| {
         let holds = [of_retries(way, *group), of_counts(*group), of_fetches(*group)];
@@ -29,7 +30,7 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
         Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
         _ => (None, None),
     };
-    // A broker is at its limit for a moment when batches come that have lingered.
+    // Lingering batches arrive in a burst, which saturates a broker only for a moment.
     let is_lingering = short.as_ref().is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
     let is_burst = |cause: &Cause| is_lingering && cause.hint == Some(Hint::MoreBrokers);
     (way.topics.iter().copied().chain(way.outputs()).find_map(of_writes))
@@ -42,7 +43,7 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
         .or_else(|| overload.backlog())
 }
 
-/// A topic does not get its records.
+/// Returns the reason why writes do not reach the topic, if there is one.
 fn of_writes(focus: Focus) -> Option<Cause> {
     let (topic, view) = (the_topic(focus), focus.view());
     let is_gone = |id| !focus.is_running(NodeId::from(id));
@@ -82,7 +83,8 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     })
 }
 
-/// Kafka's own topics take no writes, because too few brokers are left.
+/// Returns a cause if the group cannot commit, because too few brokers are left for Kafka's internal topics to accept
+/// writes.
 fn of_commits(focus: Focus) -> Option<Cause> {
     let (group, broker, left) = (
         the_group(focus),
@@ -103,7 +105,7 @@ fn of_commits(focus: Focus) -> Option<Cause> {
     })
 }
 
-/// A group lacks a consumer.
+/// Returns a cause if the group lags because a consumer was evicted, has crashed or has not joined.
 fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let (group, consumer) = (the_group(focus), &focus.group().consumer);
     let (members, consumers) = members_and_consumers(focus);
@@ -189,7 +191,8 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     }
 }
 
-/// A step holds its counts back.
+/// Returns how long a Kafka Streams aggregation holds back its counts (window, grace period and commit interval), or
+/// `None` if the group has no such aggregation.
 fn of_counts(focus: Focus) -> Option<Hold> {
     let (group, stream) = (the_group(focus), focus.setup().stream_of(focus.group));
     if !stream.has_counts() || !stream.is_kafka_streams() {
@@ -235,7 +238,7 @@ fn of_linger(source: Focus) -> Option<Hold> {
 }
 
 fn of_transactions(focus: Focus) -> Option<Cause> {
-    // Most of what waits is behind the last stable offset.
+    // Most of the unprocessed records are beyond the last stable offset.
     (2 * read(focus, Measure::UNSTABLE) > read(focus, Measure::UNPROCESSED)).then(|| {
         Hint::CommitOften.because(format!(
             "{} waits for a transaction that is still open",

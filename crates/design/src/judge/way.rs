@@ -6,12 +6,13 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, Flaw};
 
-/// The way to one database. Its topics and groups are in the order in which a record passes them.
+/// The path of records from the source to one database. Its topics and groups are in the order in which a record passes
+/// through them.
 pub(super) struct Way<'a> {
     pub(super) design: &'a Design,
     pub(super) database: &'a ChallengeDatabase,
     pub(super) topics: Vec<Focus<'a>>,
-    /// Each group, with each topic that it reads on this way.
+    /// One entry for each group and each topic that the group reads on this path.
     pub(super) groups: Vec<Focus<'a>>,
 }
 
@@ -32,7 +33,8 @@ impl<'a> Way<'a> {
         }
     }
 
-    /// The topics that its groups write. Each can hold a group up, also if it leads to no database.
+    /// Returns the topics that the groups on this path write to. Each can block its group, even if it leads to no
+    /// database.
     pub(super) fn outputs(&self) -> impl Iterator<Item = Focus<'a>> {
         self.groups.iter().flat_map(|group| {
             let (world, names) = (group.world(), group.group().application.output_topics());
@@ -40,8 +42,8 @@ impl<'a> Way<'a> {
         })
     }
 
-    /// What became of the records in its topics and groups. A broken record belongs in the dead letters, and does not
-    /// count.
+    /// Sums the delivery outcomes of the topics and groups on this path. A poison pill belongs in the dead-letter
+    /// topic, so it is not counted.
     pub(super) fn outcomes(&self) -> OutcomeCounts {
         let mut groups = self.groups.clone();
         groups.dedup_by_key(|focus| focus.group);
@@ -54,36 +56,36 @@ impl<'a> Way<'a> {
         of_topics.chain(of_groups).sum()
     }
 
-    /// Whether a demand wants the records of this database in order.
+    /// Whether a requirement says that records must reach this database in order.
     pub(super) fn needs_order(&self) -> bool {
         let challenge = &self.design.challenge;
         let index = challenge.databases.iter().position(|one| one == self.database);
         index.is_some_and(|index| challenge.laxest_limits(index, false).contains_key(&Flaw::OutOfOrder))
     }
 
-    /// Whether a group on this way has another database to write.
+    /// Whether `group` writes to a database other than the one at the end of this path.
     pub(super) fn is_detour(&self, group: Focus) -> bool {
         !["", &self.database.name].contains(&group.group().downstream.name.as_str())
     }
 
-    /// What the challenge calls its records: `clicks`.
+    /// The challenge's name for its records, in the plural: `clicks`.
     pub(super) fn records(&self) -> String {
         format!("{}s", self.design.challenge.record)
     }
 }
 
-/// A measure of the whole run.
+/// Reads a metric for the whole run, rather than for one partition or key.
 pub(super) fn read(focus: Focus, measure: &Measure) -> u64 {
     measure.read(focus, None, None)
 }
 
-/// Whether the run has had a broken record.
+/// Whether the run has had a poison pill.
 pub(super) fn has_broken_record(world: &World) -> bool {
     world.dictionary().find_key(BROKEN_KEY).is_some()
 }
 
-/// How many members the coordinator knows, and how many consumers of the group run. A consumer that has started again
-/// is a member twice, until its old session is over.
+/// Returns the number of members that the coordinator knows, and the number of the group's consumers that are running.
+/// A restarted consumer counts as two members until its old session expires.
 pub(super) fn members_and_consumers(focus: Focus) -> (u64, u64) {
     let view = focus.view();
     let is_own = |group: &str| *group == *view.group.id;
@@ -92,12 +94,13 @@ pub(super) fn members_and_consumers(focus: Focus) -> (u64, u64) {
     (view.group.members.into(), running.count() as u64)
 }
 
-/// `the group writers`. A name alone is a poor subject, because it is often a plural.
+/// Names the group for use in a sentence: `the group writers`. A bare name makes a poor subject, because it is often a
+/// plural.
 pub(super) fn the_group(focus: Focus) -> String {
     format!("the group {}", focus.group().name())
 }
 
-/// `the topic clicks`
+/// Names the topic for use in a sentence: `the topic clicks`.
 pub(super) fn the_topic(focus: Focus) -> String {
     format!("the topic {}", focus.topic().name)
 }

@@ -1,4 +1,5 @@
-//! A follow-up about a fault scenario that no demand names. A run of the design gives its answer.
+//! Builds a follow-up question about a fault scenario that no requirement covers. Running the design gives the correct
+//! answer.
 
 use super::follow_up::draw;
 use super::terms::capacity_terms;
@@ -12,16 +13,16 @@ use partitura_lesson::challenge::{FaultScenario, Flaw};
 
 const CHOICES: usize = 4;
 
-/// The worst that a fault scenario does to the records. A verdict counts the last four as missing, but an engineer
-/// tells them apart.
+/// The worst effect of a fault scenario on the records. A verdict counts the last four variants as missing records, but
+/// an engineer distinguishes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Effect {
     None,
-    /// Any flaw but [`Flaw::Lost`].
+    /// Any violation other than [`Flaw::Lost`].
     Flaw(Flaw),
     /// Good records are in the DLQ.
     GivenUp,
-    /// The topic takes no writes, so it lacks availability and not durability.
+    /// The topic rejects writes, which is a loss of availability and not of durability.
     Refused,
     /// No broker has lost the records, but they are skipped or stuck.
     Undelivered,
@@ -31,7 +32,7 @@ enum Effect {
 impl Effect {
     fn of(report: &FlawReport) -> Self {
         let is_unavailable = matches!(report.cause.hint, Some(Hint::SpareReplica | Hint::PatientProducers));
-        // A partition without a leader counts no record as lost, although its disks are gone.
+        // The records of a leaderless partition are not counted as lost, even though its disks are gone.
         let is_gone = matches!(report.cause.hint, Some(Hint::MoreReplicas | Hint::HigherMinimum));
         match report.flaw {
             Flaw::Lost if is_gone || report.outcomes[DeliveryOutcome::Lost] > 0 => Self::Lost,
@@ -44,7 +45,8 @@ impl Effect {
 }
 
 impl Design {
-    /// Plays the fault scenario with that index. `None` if its answer is too close to call.
+    /// Runs the fault scenario at `index` and builds a follow-up question from the result. `None` if the answer depends
+    /// on chance or is too close to call.
     pub(super) fn what_if(
         &self,
         index: usize,
@@ -93,7 +95,7 @@ impl Design {
         }))
     }
 
-    /// The latency that each database allows in a fault scenario, with its name.
+    /// Returns the latency limit and the name of each database that has such a limit in `fault_scenario`.
     fn latency_limits(&self, fault_scenario: &FaultScenario) -> Vec<(Micros, &str)> {
         let databases = self.challenge.databases.iter().enumerate();
         let limits = databases.filter_map(|(index, database)| {
@@ -103,7 +105,7 @@ impl Design {
         limits.collect()
     }
 
-    /// Whether the latency is within a factor of two of its limit. Nobody can tell that without a run.
+    /// Whether the latency is within a factor of two of its limit, which is too close to predict without a run.
     fn is_close(&self, fault_scenario: &FaultScenario, finding: &Finding) -> bool {
         match &finding.failure {
             Some(report) => report.flaw == Flaw::Late && report.amount < 2 * report.limit,
@@ -121,7 +123,7 @@ impl Design {
         (0..self.challenge.databases.len()).any(|database| fault_scenario.takes_down(database))
     }
 
-    /// What the answer depends on.
+    /// Returns the sentences that give the reader the facts needed to answer the question.
     fn facts(&self, fault_scenario: &FaultScenario) -> Vec<String> {
         let limits = self.latency_limits(fault_scenario).into_iter();
         let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
@@ -165,7 +167,8 @@ impl Design {
         }
     }
 
-    /// The right effect and three others, the mildest first. Those that an engineer weighs are always among them.
+    /// Returns the choices of the question, the mildest first: the correct effect and up to three others. The effects
+    /// that an engineer would consider are always included.
     fn choices(&self, fault_scenario: &FaultScenario, right: Effect, random: &mut Random) -> Vec<Effect> {
         let late = Effect::Flaw(Flaw::Late);
         let mut chosen = match (fault_scenario.has_faults(), self.is_outage(fault_scenario)) {
@@ -177,7 +180,7 @@ impl Design {
         if !chosen.contains(&right) {
             chosen.push(right);
         }
-        // A flaw that the task allows may well happen, and so is no wrong answer.
+        // A violation that the challenge permits may really happen, so it cannot serve as a wrong answer.
         let is_forbidden = |flaw: &Flaw| {
             let mut databases = 0..self.challenge.databases.len();
             databases.all(|index| {

@@ -1,10 +1,10 @@
-//! The waits between retries, also in words.
+//! The backoff between an application's retries, as durations and as text.
 
 use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
 use partitura_engine::base::Micros;
 use partitura_format::{listed, time_exact};
 
-/// The waits between the attempts at one record.
+/// Returns the backoff before each retry of one record.
 pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {
     let count = match application.policy {
         FailurePolicy::Skip | FailurePolicy::SpringDefault => 0,
@@ -15,7 +15,7 @@ pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {
     waits.collect()
 }
 
-/// `1 s, 5 s and 30 s`, or `6 waits of 31.5 s in all`
+/// Formats the retry backoffs: `1 s, 5 s and 30 s`, or `6 waits of 31.5 s in all`.
 pub(super) fn retry_waits_text(application: &ApplicationConfig) -> String {
     match retry_waits(application).as_slice() {
         [] => "no wait".to_owned(),

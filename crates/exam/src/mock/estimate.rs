@@ -11,10 +11,10 @@ const RETENTION_DAYS: u64 = 7;
 const REPLICATION_FACTOR: u64 = 3;
 const SECONDS_PER_DAY: u64 = 86_400;
 
-/// A question for a number.
+/// A back-of-the-envelope estimation question in a mock interview.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Estimate {
-    /// What the interviewer asks.
+    /// The question that the interviewer asks.
     pub question: &'static str,
     /// All metrics that the answer depends on, in sentences.
     pub facts: String,
@@ -27,7 +27,8 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// The estimate that an interview has drawn. `None` for an unknown challenge, or without a seed.
+    /// Returns the estimation question that the interview's seed picks. `None` for an unknown challenge, or without a
+    /// seed.
     #[must_use]
     pub fn of(interview: &MockInterview) -> Option<Self> {
         let design = Design::new(&plan_of(&interview.challenge, "").ok()?).ok()?;
@@ -100,7 +101,8 @@ impl Estimate {
         )
     }
 
-    /// An estimate that counts within a factor of two. That forgives rounding, but not a forgotten replication factor.
+    /// Creates a question that accepts answers within a factor of two of `exact`. This forgives rounding, but not a
+    /// forgotten replication factor.
     fn within_a_factor_of_two(
         question: &'static str,
         facts: String,
@@ -124,7 +126,8 @@ fn record_bytes(design: &Design) -> u64 {
     design.setup.topics[source].workload.value_bytes.into()
 }
 
-/// The longest work that each record needs. A database of final counts does not see each record.
+/// Returns the longest processing time per record, of a stream step or a database write. A database of final counts is
+/// left out, because it does not see each record.
 fn slowest_work_us(challenge: &Challenge) -> u64 {
     let gets_each = |database: &&ChallengeDatabase| !matches!(database.needs, DatabaseNeed::FinalCounts(_));
     let writes = challenge

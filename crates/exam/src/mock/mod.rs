@@ -24,18 +24,18 @@ use serde::{Deserialize, Serialize};
 
 const QUESTIONS: usize = 2;
 
-/// What was asked and answered. Browsers and links have it as JSON, so the names of its fields must not change, and a
-/// new field needs a default.
+/// The state of a mock interview: what was asked and answered. It is stored as JSON in browsers and links, so the names
+/// of its fields must not change, and a new field needs a default.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MockInterview {
     /// The level of the role, which decides the challenge and the questions.
     pub level: Level,
     /// The id of the challenge.
     pub challenge: String,
-    /// The seed draws the estimate and the follow-ups. An interview of an earlier version has none.
+    /// The seed that picks the estimation question and the follow-ups. `None` in an interview from an earlier version.
     #[serde(default)]
     pub seed: Option<u64>,
-    /// What the candidate has asked the interviewer, in that order.
+    /// The clarifying questions that the candidate has asked, in order.
     #[serde(default)]
     pub clarifications: Vec<Clarification>,
     /// The estimate as it was typed. `None` until it is given.
@@ -49,46 +49,46 @@ pub struct MockInterview {
     /// How often the design was tested.
     #[serde(default)]
     pub tests: u32,
-    /// The indexes of the demands whose hints were opened, each once.
+    /// The indexes of the requirements whose hints were opened, each once.
     #[serde(default)]
     pub hints: Vec<usize>,
-    /// The index of the choice at each follow-up that is answered.
+    /// The index of the chosen answer, for each answered follow-up question.
     pub choices: Vec<usize>,
     /// The ids of the closing questions.
     pub questions: Vec<String>,
-    /// What the candidate has ticked at each closing question that is answered.
+    /// The points that the candidate has ticked, for each answered closing question.
     pub points: Vec<MadePoints>,
-    /// Where the candidate is.
+    /// The current stage of the interview.
     pub stage: MockStage,
     /// The time so far, without the pauses.
     pub used_ms: u64,
-    /// Whether the clock stands still.
+    /// Whether the interview's clock is paused.
     pub is_paused: bool,
 }
 
-/// A part of the interview. The parts are declared in their order.
+/// A stage of the mock interview. The variants are in chronological order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MockStage {
-    /// The candidate asks the interviewer.
+    /// The candidate asks clarifying questions.
     Requirements,
     /// The candidate estimates one number.
     Estimate,
-    /// The candidate draws. Only here can the design change.
+    /// The candidate builds the design. It can change only in this stage.
     #[serde(alias = "Tasks")]
     Design,
-    /// The follow-up with that index.
+    /// The candidate answers the follow-up question at this index.
     FollowUp(usize),
-    /// The first closing question without an answer.
+    /// The candidate answers the next open closing question.
     Questions,
     /// The interview is over.
     Report,
 }
 
 impl MockInterview {
-    /// How long it is meant to take.
+    /// The intended duration of an interview.
     pub const SECONDS: u64 = 30 * 60;
 
-    /// Draws a challenge of that level, and common questions on different subjects.
+    /// Starts an interview with a random challenge of `level`, and random common questions on different subjects.
     pub fn new(level: Level, bank: &QuestionBank, random: &mut impl Rng) -> Self {
         let (mut common, mut challenges) = (COMMON, CHALLENGES.map(|(id, _)| id));
         common.shuffle(random);
@@ -109,7 +109,7 @@ impl MockInterview {
         Self {
             level,
             challenge: challenge.unwrap_or(challenges[0]).to_owned(),
-            // JavaScript can read a number of this size.
+            // Only 32 bits, so that JavaScript can read the number exactly.
             seed: Some(random.next_u32().into()),
             clarifications: Vec::new(),
             estimate: None,
@@ -126,7 +126,8 @@ impl MockInterview {
         }
     }
 
-    /// Whether only its report is left. An interview of an earlier version cannot be continued.
+    /// Whether only the report remains. An interview from an earlier version counts as over, because it cannot be
+    /// continued.
     #[must_use]
     pub fn is_over(&self) -> bool {
         self.stage == MockStage::Report || self.seed.is_none()
@@ -139,20 +140,20 @@ impl MockInterview {
         }
     }
 
-    /// Counts a test of the design in that file.
+    /// Counts a test of the design, and keeps `file` if it is the first test.
     pub fn note_test(&mut self, file: String) {
         self.tests = self.tests.saturating_add(1);
         self.first_design.get_or_insert(file);
     }
 
-    /// Counts the hint for the demand with that index. Opening it again costs nothing.
+    /// Records that the hint for the requirement at this index was opened. Opening it again does not count.
     pub fn note_hint(&mut self, demand: usize) {
         if !self.hints.contains(&demand) {
             self.hints.push(demand);
         }
     }
 
-    /// Notes the ticks at a closing question. The last one ends the interview.
+    /// Records the points ticked for the current closing question. The last question ends the interview.
     pub fn note_points(&mut self, made: MadePoints) {
         self.points.push(made);
         if self.points.len() >= self.questions.len() {

@@ -10,32 +10,32 @@ use partitura_lesson::{ListedLesson, Scenario};
 use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
-/// One thing that was asked.
+/// One item of a mock interview's report, such as a question or a requirement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReportLine {
-    /// What it was. Kafka's names stand between backticks.
+    /// The text of the item. Kafka's names are in backticks.
     pub title: String,
-    /// What was wrong, and what is true. `None` if it was right.
+    /// The candidate's mistake and its correction. `None` if the item was right.
     pub mistake: Option<String>,
     lesson: Option<&'static str>,
 }
 
-/// The report.
+/// The report on a finished mock interview.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MockReport {
-    /// The level by the [rubric](super::RUBRIC). `None` below junior.
+    /// The level that the candidate reached according to the [rubric](super::RUBRIC). `None` below junior.
     pub level: Option<Level>,
-    /// The level above it, with the criteria that were missed there.
+    /// The next level up, with the criteria that the candidate missed for it. `None` at the top level.
     pub next_level: Option<(Level, Vec<&'static str>)>,
-    /// The parts of the interview, each with a heading that has its count. The last one has the candidate's own ticks,
-    /// which do not count for the level.
+    /// The parts of the interview, each with a heading that includes its score. The last is the candidate's
+    /// self-assessment, which does not count for the level.
     pub sections: Vec<(String, Vec<ReportLine>)>,
-    /// The ids of three lessons: first those that most mistakes point to, and then some for the role.
+    /// The ids of three recommended lessons: first those that the most mistakes point to, then some for the role.
     pub lessons: Vec<&'static str>,
 }
 
 impl MockReport {
-    /// What was not answered counts as a mistake. `None` for an unknown challenge.
+    /// Builds the report, counting anything unanswered as a mistake. Returns `None` for an unknown challenge.
     #[must_use]
     pub fn new(interview: &MockInterview, runs: &MockRuns, bank: &QuestionBank) -> Option<Self> {
         let challenge = Scenario::built_in(&interview.challenge)?.challenge?;
@@ -64,7 +64,7 @@ impl MockReport {
             format!("Your own ticks, which do not count: {}", score(&questions)),
             questions,
         );
-        // An earlier version had only these two parts in the same form.
+        // In an interview from an earlier version, only these two parts have the current form.
         let sections = match interview.seed {
             None => vec![design, ticks],
             Some(_) => vec![
@@ -120,7 +120,7 @@ fn listed_id(id: Option<&str>) -> Option<&'static str> {
     Some(ListedLesson::find(id?)?.id)
 }
 
-/// The demands that no question of the candidate has uncovered.
+/// Returns a report line for each requirement that none of the candidate's questions uncovered.
 fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> {
     let line = |demand: &Demand| {
         let uncovers = |question: &Clarification| question.uncovers(demand, challenge);
@@ -151,7 +151,7 @@ fn estimate(interview: &MockInterview) -> Option<ReportLine> {
     })
 }
 
-/// The first test, and the hints.
+/// Returns the report lines on the result of the first test and on the hints used.
 fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
     let titles = |has: &dyn Fn(usize) -> bool| {
         let demands = challenge.demands.iter().enumerate().filter(|(index, _)| has(*index));

@@ -1,4 +1,4 @@
-//! The first part of a mock interview. The task starts short, and the candidate's questions uncover its demands.
+//! The first part of a mock interview. The task starts short, and the candidate's questions uncover its requirements.
 
 use crate::plan_of;
 use partitura_design::judge::{Design, demand_terms};
@@ -8,29 +8,29 @@ use partitura_lesson::challenge::{Challenge, Demand, DemandTest, FaultAction, Fa
 use serde::{Deserialize, Serialize};
 
 partitura_format::table! {
-    /// A clarifying question, with the interviewer's answer if no demand is about it. `{}` stands for the name of a
-    /// record. Browsers and links have the names of the variants.
+    /// A clarifying question, with the interviewer's answer if no requirement is about it. `{}` is a placeholder for
+    /// the challenge's word for a record. Browsers and links store the names of the variants.
     #[derive(Serialize, Deserialize)]
     pub enum Clarification: [&'static str; 2] {
-        /// The question uncovers the demands that are tested with more load.
+        /// The question uncovers the requirements that are tested under increased load.
         Traffic = ["How much traffic is there, and how does it peak?", "The traffic is steady."],
         /// The question uncovers nothing.
         Version = ["Which version of Kafka do you run?", "A current one. It does not change the design."],
         /// The question uncovers the limits on latency.
         Latency = ["How soon must each {} arrive?", "There is no limit on latency."],
-        /// The question uncovers the demands that are tested with a broker or a consumer that dies.
+        /// The question uncovers the requirements that are tested with a broker or a consumer that dies.
         Durability = ["May we lose {}s when a machine dies?", "No demand is about that."],
         /// The question uncovers nothing.
         Partitions = ["How many partitions should I use?", "That is for you to decide."],
         /// The question uncovers the limits on duplicates.
         Duplicates = ["Do duplicates matter?", "No, a duplicate does no harm here."],
-        /// The question uncovers the demands for ordering.
+        /// The question uncovers the ordering requirements.
         Ordering = ["Does the ordering matter?", "No, any order will do."],
         /// The question uncovers nothing.
         Language = ["Which language are the services written in?", "Any that you like. It does not change the design."],
-        /// The question uncovers the demands that are tested with a sink that fails.
+        /// The question uncovers the requirements that are tested with a sink that fails.
         Outage = ["Can the sink fail, or be down?", "You need not plan for that."],
-        /// The question uncovers the demands that are tested with a poison pill.
+        /// The question uncovers the requirements that are tested with a poison pill.
         PoisonPill = ["Can there be malformed {}s?", "You need not plan for that."],
         /// The question uncovers nothing.
         Dashboards = ["Which tool do you use for dashboards?", "That does not matter for this design."],
@@ -40,16 +40,17 @@ partitura_format::table! {
 }
 
 impl Clarification {
-    /// How many a candidate has time for. That is enough for all that can uncover a demand, and for no other.
+    /// The maximum number of questions that a candidate may ask: exactly enough for those that can uncover a
+    /// requirement.
     pub const MAX_ASKED: usize = 8;
 
-    /// The question, in the words of a challenge.
+    /// Returns the text of the question, using the challenge's word for a record.
     #[must_use]
     pub fn question(self, challenge: &Challenge) -> String {
         self.row()[0].replace("{}", &challenge.record)
     }
 
-    /// Whether the answer to it states that demand.
+    /// Whether the answer to this question reveals the requirement.
     #[must_use]
     pub fn uncovers(self, demand: &Demand, challenge: &Challenge) -> bool {
         let DemandTest::Played {
@@ -75,7 +76,7 @@ impl Clarification {
         let limits_any = |flaws: &[Flaw]| flaws.iter().any(|flaw| limits.contains_key(flaw));
         match self {
             Self::Traffic => is_peak,
-            // After an outage or a poison pill, the time is only a part of the demand.
+            // After an outage or a poison pill, latency is only a part of the requirement.
             Self::Latency => limits_any(&[Flaw::Late]) && (is_peak || !is_outage && !is_poison_pill),
             Self::Durability => any(&FaultScenario::has_faults) && !limits_any(&[Flaw::Twice, Flaw::Late]),
             Self::Duplicates => limits_any(&[Flaw::Twice]) && !is_outage,
@@ -86,8 +87,8 @@ impl Clarification {
         }
     }
 
-    /// The interviewer's answer for the challenge with that id: pairs of a statement and its details, which may be
-    /// empty. An unknown id has none.
+    /// Returns the interviewer's answer for the challenge `id`, as pairs of a statement and its details, which may be
+    /// empty. Empty for an unknown id.
     #[must_use]
     pub fn answer(self, id: &str) -> Vec<(String, String)> {
         let Ok(design) = plan_of(id, "").and_then(|plan| Design::new(&plan)) else {
@@ -116,7 +117,7 @@ impl Clarification {
     }
 }
 
-/// The task as the interviewer first gives it: what each database needs, and no demand.
+/// Returns the task as the interviewer first states it: what each database needs, without any requirement.
 #[must_use]
 pub fn brief(challenge: &Challenge) -> String {
     let needs = challenge.databases.iter();

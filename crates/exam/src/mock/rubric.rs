@@ -2,13 +2,13 @@
 
 use partitura_lesson::practice::Level;
 
-/// What the rubric looks at. Ticks that the candidate gave are no part of it.
+/// The results of a mock interview that the rubric evaluates. The candidate's self-assessment is not included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Performance {
-    /// The number of demands that the candidate never asked about.
+    /// The number of requirements that the candidate never asked about.
     pub(super) unasked: usize,
     pub(super) is_estimate_right: bool,
-    /// The number of demands that the design failed at its first test, and in the end.
+    /// The number of requirements that the design failed in its first test.
     pub(super) first_failures: usize,
     pub(super) last_failures: usize,
     pub(super) objections: usize,
@@ -16,10 +16,10 @@ pub(super) struct Performance {
     pub(super) right_follow_ups: usize,
 }
 
-/// One line of the rubric.
+/// One criterion of the mock interview's rubric.
 #[derive(Debug, Clone, Copy)]
 pub struct Criterion {
-    /// What it asks for, as a sentence.
+    /// The criterion as a sentence.
     pub words: &'static str,
     is_met: fn(&Performance) -> bool,
 }
@@ -28,7 +28,7 @@ const fn criterion(words: &'static str, is_met: fn(&Performance) -> bool) -> Cri
     Criterion { words, is_met }
 }
 
-/// The criteria of each level, the lowest first. A level needs all of its own.
+/// The criteria of each level, the lowest first. A candidate must meet all criteria of a level to reach it.
 pub const RUBRIC: [(Level, &[Criterion]); 3] = [
     (
         Level::Junior,
@@ -69,7 +69,8 @@ pub const RUBRIC: [(Level, &[Criterion]); 3] = [
 ];
 
 impl Performance {
-    /// The lowest level that it has not reached, with the criteria that it misses there. `None` for a staff engineer.
+    /// Returns the lowest level that the candidate has not reached, with the criteria missed for it. `None` if all
+    /// levels are reached.
     pub(super) fn next_level(&self) -> Option<(Level, Vec<&'static str>)> {
         RUBRIC.iter().find_map(|(level, criteria)| {
             let missed = criteria.iter().filter(|criterion| !(criterion.is_met)(self));
@@ -78,7 +79,7 @@ impl Performance {
         })
     }
 
-    /// The highest level that it has reached. `None` below junior.
+    /// Returns the highest level that the candidate has reached. `None` below junior.
     pub(super) fn level(&self) -> Option<Level> {
         let next = self.next_level().map(|(level, _)| level);
         Level::ALL.into_iter().take_while(|level| Some(*level) != next).last()

@@ -1,10 +1,10 @@
-//! What the simulator says about the designs of a mock interview.
+//! Simulates and evaluates the designs of a mock interview.
 
 use crate::{DesignMarks, MockInterview, best_design, plan_of};
 use partitura_design::judge::{DemandState, Design, FollowUp};
 use serde::{Deserialize, Serialize};
 
-/// The part of an interview that its runs depend on.
+/// The inputs for the simulation runs of a mock interview: the challenge, the designs and the seed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Submission {
     challenge: String,
@@ -14,7 +14,7 @@ pub struct Submission {
 }
 
 impl Submission {
-    /// The designs of an interview, and its seed.
+    /// Takes the challenge, the designs and the seed from an interview.
     #[must_use]
     pub fn new(interview: &MockInterview) -> Self {
         Self {
@@ -26,26 +26,26 @@ impl Submission {
     }
 }
 
-/// The verdicts, the follow-ups and the sentences for a [`Submission`].
+/// The simulation results for a [`Submission`]: verdicts, follow-up questions, and sentences to present the design.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MockRuns {
-    /// The demands and the objections of the final design.
+    /// The verdicts and the objections for the final design.
     pub marks: DesignMarks,
-    /// For each demand: whether the first test met it. Without a test, the final design counts as the first.
+    /// Whether the first test met each requirement. Without a test, the final design counts as the first.
     pub first_test: Vec<bool>,
     /// The interviewer's questions about the final design.
     pub follow_ups: Vec<FollowUp>,
-    /// How to present the final design, or the best known one if [`MockRuns::is_good`] is false.
+    /// Five sentences that present the final design, or the best known one if [`MockRuns::is_good`] is false.
     pub sentences: [String; 5],
     /// Whether the final design passes without an objection.
     pub is_good: bool,
 }
 
 impl MockRuns {
-    /// Plays the first and the final design.
+    /// Simulates the first and the final design.
     ///
     /// # Errors
-    /// Those of [`DesignMarks::new`].
+    /// Fails if [`DesignMarks::new`] fails.
     pub fn new(submission: &Submission) -> Result<Self, String> {
         let Submission {
             challenge,
