@@ -83,7 +83,8 @@ fn read_challenge(name: &str) -> Result<Scenario, Failure> {
     Ok(scenario)
 }
 
-/// Only the design of a link counts. So a link with an easier copy of the challenge gains nothing.
+/// Reads a design from a file or a link, and applies it to `challenge`. Only the design is taken from a link, so a link
+/// with an easier version of the challenge gains nothing.
 fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> {
     let is_link = |text: &&str| !text.contains('\n') && fragment_of(text).is_some();
     let text = match Some(design).filter(is_link) {
@@ -105,7 +106,7 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
     plan_with_design(challenge.clone(), &setup).map_err(Failure::BadInput)
 }
 
-/// Plays the runs on all cores.
+/// Simulates all runs of the examination in parallel on all cores.
 fn play(mut examination: Examination) -> Result<Examination, Failure> {
     examination.objections = Some(examination.design.objections().map_err(Failure::BadInput)?);
     let (design, shared) = (examination.design.clone(), Mutex::new(examination));
@@ -128,7 +129,8 @@ fn play(mut examination: Examination) -> Result<Examination, Failure> {
     Ok(shared.into_inner().unwrap_or_else(PoisonError::into_inner))
 }
 
-/// The fragment that plays the worst run, if the page knows the challenge.
+/// Returns the URL fragment that replays the worst run. `None` if there is no such run, or the challenge is not an
+/// unmodified built-in one.
 fn watch_link(verdict: &DemandVerdict, plan: &Plan) -> Option<String> {
     let replay = verdict.replay.as_ref()?;
     Scenario::built_in(&plan.scenario.id).filter(|built_in| *built_in == *plan.scenario)?;

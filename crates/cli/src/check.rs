@@ -1,4 +1,4 @@
-//! `partitura check`: plays scenarios and checks the promises of their steps.
+//! `partitura check`: plays scenarios and verifies the checkpoints of their steps.
 
 use crate::end::Failure;
 use crate::input::read_scenario;

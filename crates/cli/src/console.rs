@@ -38,7 +38,7 @@ pub(crate) struct Args {
     echo: bool,
 }
 
-/// A scenario needs a topic, so the link deletes it.
+/// The link of a cluster without topics. Every scenario needs a topic, so the link deletes that topic at the start.
 const NEW_CLUSTER: &str = "v1;scenario=empty-cluster;at=5;@4=delete-topic:events";
 const DEFAULTS: [&str; 4] = [
     "consumers=0",
@@ -48,8 +48,8 @@ const DEFAULTS: [&str; 4] = [
 ];
 
 const STEP_US: Micros = 5_000;
-/// Time costs nothing here, so there is no moment to press Ctrl-C in. A consumer without an end gets it after this
-/// long.
+/// How long a command that never ends, such as a console consumer, runs before it is interrupted. Simulated time passes
+/// too fast for the user to press Ctrl-C.
 const ENDLESS_US: Micros = 15_000_000;
 
 struct Console {
@@ -114,7 +114,8 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
 }
 
 impl Console {
-    /// Takes a line, or the end of the input, and plays the run until the terminal waits for the next one.
+    /// Passes a line to the terminal, or the end of input if `line` is `None`, and advances the simulation until the
+    /// terminal is ready for the next line.
     fn take(&mut self, line: Option<&str>) -> Result<(), Failure> {
         for word in line.unwrap_or_default().split([' ', '<', '=', '"', '\'']) {
             if !self.terminal.has_file(word)
@@ -173,7 +174,7 @@ impl Console {
     }
 }
 
-/// Reads lines with a history and with Tab.
+/// Runs the interactive prompt, with history and tab completion.
 fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
     let failure = |error: ReadlineError| Failure::BadInput(format!("the terminal: {error}"));
     let config = Config::builder()

@@ -8,7 +8,8 @@ use std::process::ExitCode;
 pub(crate) enum Failure {
     /// The input is wrong. Exit status 2.
     BadInput(String),
-    /// A scenario or a storm breaks a promise, and the command has already reported it. Exit status 1.
+    /// A check has failed, such as a checkpoint of a scenario or an invariant in a storm, and the command has already
+    /// reported it. Exit status 1.
     NotAsPromised,
     /// The last command of the console has ended with this status.
     Status(u8),

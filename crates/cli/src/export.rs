@@ -52,7 +52,7 @@ fn read_design(source: &Path) -> Result<Setup, Failure> {
     };
     let link = read_link(fragment)?;
     let mut run = Run::open(link.plan(link.lesson())).map_err(Failure::BadInput)?;
-    // Without a moment, it waits until the last action has had its effect.
+    // If the link has no time, the run continues until a second after its last action, so that the action takes effect.
     let after_actions = link.actions.last().map(|action| action.at_us + 1_000_000);
     let until_us = link.at_us.or(after_actions).unwrap_or(0);
     while !run.advance_to(until_us, || true) {}

@@ -11,7 +11,7 @@ use std::path::Path;
 /// The largest size of a scenario file, in bytes. A larger file is refused.
 const MAX_BYTES: u64 = 4 << 20;
 
-/// The largest number of mistakes that are listed for a file.
+/// The maximum number of errors that are listed for a scenario file.
 const MAX_MISTAKES: usize = 50;
 
 /// Reads a scenario. Error messages begin with the name of the file, followed by line and column if they are known.
@@ -20,7 +20,8 @@ pub(crate) fn read_scenario(path: &Path) -> Result<Scenario, Failure> {
     Scenario::parse(&text).map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))
 }
 
-/// Writes one line for each mistake, in the form that editors and terminals turn into links.
+/// Formats the errors of the scenario file `name`, one per line, in the form that editors and terminals turn into
+/// links.
 pub(crate) fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     let count = errors.iter().count();
     let mut lines = Vec::new();
@@ -35,7 +36,7 @@ pub(crate) fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     lines.join("\n")
 }
 
-/// The text of a file. If there is none, the path may be the name of a built-in lesson.
+/// Returns the text of the file at `path`. If there is no such file, `path` may be the name of a built-in lesson.
 pub(crate) fn read_lesson(path: &Path) -> Result<String, Failure> {
     let name = path
         .to_str()
@@ -72,13 +73,14 @@ pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     })
 }
 
-/// The part behind the `#`, if the text looks like a link.
+/// Returns the URL fragment of a link, which is the part after `#`. `None` if the text does not look like a link.
 pub(crate) fn fragment_of(text: &str) -> Option<&str> {
     let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
     (text.contains("://") || matches!(fragment.split(';').next(), Some("v1" | "v1z"))).then_some(fragment)
 }
 
-/// Reads a link. A damaged one is refused with all its problems. An old one says what it has lost.
+/// Parses the fragment of a link. If the link is damaged, the error lists all its problems. If it is outdated, prints a
+/// notice of what no longer applies.
 pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
     if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
         let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";

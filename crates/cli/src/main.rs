@@ -22,7 +22,8 @@ mod table;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// Each message of a run is a small allocation. With the system's allocator, those take a tenth of its instructions.
+/// mimalloc replaces the system allocator. Each simulated message is a small allocation, and with the system allocator
+/// these take a tenth of a run's instructions.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

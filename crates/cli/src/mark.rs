@@ -1,4 +1,4 @@
-//! `partitura mark`: marks what a class has handed in, as *Mark a class* does on the page.
+//! `partitura mark`: grades the submissions of a class of students, as *Mark a class* does on the web page.
 
 use crate::end::Failure;
 use crate::table::render;
@@ -8,7 +8,7 @@ use rayon::prelude::*;
 use std::fmt::Write as _;
 use std::io::{Read, Write as _};
 
-/// Two hundred hand-ins are far smaller, also in a long chat.
+/// The maximum size of an input. Two hundred submissions are far smaller, even inside a long chat log.
 const MAX_BYTES: u64 = 16 << 20;
 
 /// Mark the guesses and the designs that a class has handed in
@@ -63,7 +63,8 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
         .ok_or_else(|| Failure::BadInput(marking.problems.join("\n")))
 }
 
-/// The links are ASCII, so the encoding of the text around them does not matter.
+/// Reads an input of up to `MAX_BYTES` as lossy UTF-8. The submitted links are ASCII, so the encoding of the text
+/// around them does not matter.
 fn read(source: impl Read) -> std::io::Result<String> {
     let mut bytes = Vec::new();
     if source.take(MAX_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_BYTES {

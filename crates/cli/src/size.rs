@@ -49,7 +49,7 @@ The object of --json:
   whiteboard                      each step: write, say
   play                            summary, and link for the page or for partitura run; the link is null if no run fits";
 
-/// An option for each row of the calculator's table.
+/// The inputs of the sizing calculator as command-line options, one for each `SizingInput`.
 #[derive(Debug)]
 struct InputOptions(SizingInputs);
 
@@ -58,7 +58,8 @@ fn option(input: &'static SizingInput) -> Arg {
     let source = input.source.map(|source| format!(" {}: {}", source.name, source.url));
     let long_help = format!("{help}\n{}{}", input.origin, source.unwrap_or_default());
     Arg::new(input.name)
-        // Without its feature `string`, clap takes only names that last. The options are made once.
+        // Without its `string` feature, clap takes only `'static` names. The options are built once, so leaking the
+        // name is harmless.
         .long(&*input.name.replace('_', "-").leak())
         .value_name("N")
         .help_heading(input.section.title())
@@ -105,7 +106,8 @@ pub(crate) fn size(args: &Args) -> Result<(), Failure> {
     writeln!(io::stdout(), "{output}").map_err(Failure::stdout)
 }
 
-/// The sentences about the run, and its link if there is one.
+/// Returns a summary of a run that simulates the sized cluster, and the link to that run. If no run fits, returns the
+/// reason and no link.
 fn play(size: &ClusterSize) -> (String, Option<String>) {
     let played = PlayableRun::new(size).and_then(|run| Ok((run.summary(), Some(format!("#{}", run.fragment()?)))));
     played.unwrap_or_else(|refusal| (refusal, None))

@@ -45,7 +45,7 @@ fn played(scenario: &Scenario) -> Vec<Step> {
     scenario.steps.iter().enumerate().map(state_at).collect()
 }
 
-/// The state at one step.
+/// The state of the cluster and its groups at one step of a scenario.
 #[derive(Debug, Serialize)]
 struct Step {
     /// The number of the step, from 1.
@@ -79,7 +79,7 @@ struct Broker {
     /// Whether the controller has fenced the broker.
     fenced: bool,
     leads: u32,
-    /// Whether this broker has the step's group's coordinator.
+    /// Whether this broker is the coordinator of the group that the step shows.
     coordinates: bool,
 }
 
@@ -98,7 +98,7 @@ struct Partition {
 #[derive(Debug, Serialize)]
 struct Group {
     group: String,
-    /// Empty if the group has no coordinator.
+    /// The state of the group, or an empty string if the group has no coordinator.
     state: &'static str,
     /// The generation, or the epoch of a group with the consumer protocol.
     generation: u32,
@@ -121,7 +121,7 @@ struct Member {
 struct Offsets {
     partition: u16,
     current_offset: Option<u64>,
-    /// `None` if the partition has no leader that could tell it.
+    /// The log end offset. `None` if the partition has no leader to report it.
     log_end_offset: Option<u64>,
     lag: Option<u64>,
     /// The consumer that considers itself the owner of the partition.

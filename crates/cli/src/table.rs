@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-/// Writes rows under a head, with columns as wide as their longest cell. The first column is aligned to the left. The
-/// others are numbers, which are aligned to the right.
+/// Formats `rows` as a table under the header `head`. Each column is as wide as its longest cell. The first column is
+/// left-aligned; the others hold numbers and are right-aligned.
 pub(crate) fn render(head: &[&str], rows: &[Vec<String>]) -> String {
     let width_of = |column: usize| {
         let cells = rows

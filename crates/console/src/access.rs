@@ -1,5 +1,5 @@
-//! A tool that runs as a user: it authenticates, and the cluster's authorizer decides on each of its calls. A tool
-//! without a user is the operator's, who is a super user.
+//! Authentication and authorization for the console's tools. The cluster's authorizer checks each call of a tool that
+//! runs as a user. A tool without a user runs as the operator, who is a super user.
 
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
@@ -10,7 +10,7 @@ use partitura_engine::wire::{Acl, AclOperation, AdminApi, Login, Permissions, Re
 /// The property of a simulated client that names its user.
 pub(crate) const USER: &str = "signed.in.as";
 
-/// The user or the password in a client's properties, as Java or as librdkafka has them.
+/// Returns the credential `name` (`username` or `password`) from client properties in Java's or librdkafka's format.
 fn credential<'f>(properties: &'f Fields, name: &str) -> Option<&'f str> {
     let of_java = || {
         let (_, rest) = properties.get("sasl.jaas.config")?.split_once(&format!("{name}="))?;
@@ -22,7 +22,8 @@ fn credential<'f>(properties: &'f Fields, name: &str) -> Option<&'f str> {
     of_java().or_else(|| properties.get(format!("sasl.{name}")))
 }
 
-/// What the cluster stores for a password. A link holds that, so it is far too short to tell the password.
+/// Returns the hash that the cluster stores for a password, or the default password unchanged. Links contain the hash,
+/// so it is far too short to reveal the password.
 pub(crate) fn hidden(password: &str) -> String {
     match password {
         Login::PASSWORD => password.to_owned(),
@@ -35,7 +36,8 @@ impl Call<'_> {
         self.world().setup().broker.is_secured
     }
 
-    /// A secured cluster has a file such as `alice.properties` for each name.
+    /// Returns the contents of a generated client config such as `alice.properties`, which a secured cluster offers for
+    /// any user name. `None` for other paths, or without security.
     pub(crate) fn file_of_user(&self, path: &str) -> Option<String> {
         let user = path.rsplit('/').next()?.strip_suffix(".properties")?;
         self.is_secured().then(|| {
@@ -47,7 +49,7 @@ impl Call<'_> {
         })
     }
 
-    /// The user in a client's properties, if the cluster asks for one.
+    /// Returns the user name in a client's properties, or `None` if there is none or the cluster is not secured.
     pub(crate) fn user_in<'f>(&self, properties: &'f Fields) -> Option<&'f str> {
         credential(properties, "username").filter(|_| self.is_secured())
     }
@@ -60,7 +62,8 @@ impl Call<'_> {
         let mechanism = properties.get("sasl.mechanism").unwrap_or(Login::MECHANISM);
         let configs = &self.world().metadata().configs;
         let (stored, message) = match mechanism {
-            // The brokers' own file has these passwords, so `kafka-configs` need not know the user.
+            // With PLAIN, the passwords are in the brokers' own config file, so the user need not be created with
+            // `kafka-configs`.
             "PLAIN" => (
                 configs.password_of(user).or(Some(Login::PASSWORD)),
                 "Authentication failed: Invalid username or password".to_owned(),
@@ -97,24 +100,26 @@ impl Call<'_> {
         Err(thrown)
     }
 
-    /// Logs an error after which an admin client fails each call.
+    /// Logs a fatal metadata error, after which an admin client fails every call.
     pub(crate) fn log_fatal(&self, thrown: &Thrown) {
         let warning = "[AdminClient clientId=adminclient-1] Fatal error during metadata update";
         self.log("WARN", warning, "clients.admin.internals.AdminMetadataManager");
         self.err(&thrown.to_string());
     }
 
-    /// `None` for the operator.
+    /// Returns the permissions of the authenticated user, or `None` for the operator, who is a super user.
     pub(crate) fn permissions(&self) -> Option<Permissions<'_>> {
         Some(self.world().authorizer().of_user(self.user.as_ref()?))
     }
 
-    /// Whether the user may make a call. This is for lists, which leave things out in silence.
+    /// Whether the user may call `api` on the resource `name`. Prints nothing, which suits listings that silently omit
+    /// denied resources.
     pub(crate) fn may(&self, api: AdminApi, name: &str) -> bool {
         self.permissions().is_none_or(|user| api.check(&user, name).is_ok())
     }
 
-    /// Whether the user has a permission. If not, a line of our own names it, because Kafka's errors do not.
+    /// Whether the user has a permission. If not, prints a console note that names the missing ACL, because Kafka's
+    /// errors do not.
     pub(crate) fn has_permission(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
         let is_allowed = (self.permissions()).is_none_or(|user| user.allows(operation, resource_type, name));
         if !is_allowed {
@@ -129,7 +134,8 @@ impl Call<'_> {
         self.screen.note_once(&format!("{user} lacks the ACL {permission}."));
     }
 
-    /// Checks a call. The error is the admin client's exception.
+    /// Authorizes a call of `api` on the resource `name`. A denial returns the exception that the admin client would
+    /// throw.
     pub(crate) fn authorize(&self, api: AdminApi, name: &str) -> Result<(), Thrown> {
         use AdminApi as A;
         if self.may(api, name) {
@@ -167,7 +173,7 @@ impl Call<'_> {
         Ok(self.authorize(api, name).map_err(Thrown::in_future)?)
     }
 
-    /// Checks the search for a partition's leader, with which each call about a partition begins.
+    /// Authorizes the leader lookup with which every admin call about a partition begins.
     pub(crate) fn authorize_lookup(&self, partition: &TopicPartition) -> Result<(), Thrown> {
         let topic = &partition.topic;
         self.authorize(AdminApi::DescribeTopics, topic).map_err(|thrown| {

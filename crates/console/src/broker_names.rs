@@ -1,4 +1,4 @@
-//! Which broker the number in a name stands for. Some tutorials count from 0, and others from 1.
+//! Maps the number in a host, container or pod name to a broker. Some tutorials count from 0, and others from 1.
 
 use crate::shell::{MAX_FILES, pattern};
 use partitura_engine::base::BrokerId;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-/// How the names with one stem, such as `kafka-`, count the brokers.
+/// The way that names with one prefix, such as `kafka-`, number the brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Numbering {
     NodeIds,
@@ -32,13 +32,14 @@ impl Numbering {
     }
 }
 
-/// The names of hosts, containers and pods in one terminal. The first name with a stem decides how that stem counts.
-/// So a name keeps its broker, and two numbers never mean the same one. Clones share what is decided.
+/// Maps host, container and pod names to brokers for one terminal. The first name used with a prefix fixes that
+/// prefix's numbering, so a name keeps its broker and two numbers never mean the same one. Clones share this state.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct BrokerNames(Rc<RefCell<BTreeMap<String, Numbering>>>);
 
 impl BrokerNames {
-    /// The broker of `kafka2` or `shop-broker-2-1`. A new name of Kubernetes counts from 0.
+    /// Returns the broker for a host name such as `kafka2` or `shop-broker-2-1`, or `None` if no number in it fits. A
+    /// Kubernetes name with a new prefix counts from 0.
     pub(crate) fn broker(&self, host: &str, world: &World) -> Option<BrokerId> {
         let (name, domain) = host.split_once('.').unwrap_or((host, ""));
         let (stem, number) = split(name)?;
@@ -62,13 +63,13 @@ impl BrokerNames {
         format!("{stem}{}", numbering.number(broker, world))
     }
 
-    /// The name of the first broker with the stem of this name, if that stem was used before.
+    /// Returns the first broker's name with the same prefix as `name`, or `None` if that prefix has not been used yet.
     pub(crate) fn first_like(&self, name: &str, world: &World) -> Option<String> {
         let (stem, _) = split(name)?;
         Some(format!("{stem}{}", self.decide(stem, None)?.number(BrokerId(1), world)))
     }
 
-    /// The numbering of a stem. One that has none yet gets `proposed`.
+    /// Returns the numbering of the name prefix `stem`. If it has none yet, stores and returns `proposed`.
     fn decide(&self, stem: &str, proposed: Option<Numbering>) -> Option<Numbering> {
         let mut decided = self.0.borrow_mut();
         let numbering = decided.get(stem).copied().or(proposed)?;
@@ -79,7 +80,7 @@ impl BrokerNames {
     }
 }
 
-/// The text before the broker's number, and that number.
+/// Splits a host name into the text before the broker's number, and that number.
 fn split(name: &str) -> Option<(&str, u32)> {
     static NUMBER: LazyLock<Regex> = LazyLock::new(|| pattern(r"(?:kafka|broker)[-_]?(\d+)|[a-z][-_]?(\d{1,3})$"));
     let found = NUMBER.captures(name)?;

@@ -1,4 +1,4 @@
-//! One call of a tool: its options, its files, its output, and its connection to the cluster.
+//! One invocation of a tool: its options, its files, its output, and its connection to the cluster.
 
 use crate::clock;
 use crate::data_folder::Location;
@@ -23,13 +23,13 @@ pub(crate) struct Call<'c> {
     pub(crate) run: &'c mut dyn Run,
     pub(crate) screen: &'c Screen,
     pub(crate) files: &'c Files,
-    /// The tool's name, and the words after it.
+    /// The tool's name, followed by its arguments.
     pub(crate) words: &'c [String],
     /// Standard input; `None` if it is the terminal.
     pub(crate) input: Option<&'c str>,
     pub(crate) location: &'c Location,
     pub(crate) options: Options,
-    /// The broker that answers, after [`Call::connect`].
+    /// The broker that the tool is connected to, set by [`Call::connect`].
     pub(crate) broker: BrokerId,
     /// The user, after [`Call::authenticate`]; `None` for the operator.
     pub(crate) user: Option<String>,
@@ -42,7 +42,7 @@ impl Call<'_> {
         self.run.world()
     }
 
-    /// The cluster as the broker that answers knows it. Without a controller that is the last known state.
+    /// Returns the metadata image of the connected broker. Without an active controller, that is the last known state.
     pub(crate) fn image(&self) -> &MetadataImage {
         let broker = self.world().running_broker(self.broker);
         broker.map_or(self.world().metadata(), |broker| broker.image())
@@ -64,13 +64,13 @@ impl Call<'_> {
         self.screen.line(Stream::Note, line);
     }
 
-    /// A line of the tool's log. `logger` is a class below `org.apache.kafka`.
+    /// Writes a log line to standard error. `logger` is a class name relative to `org.apache.kafka`.
     pub(crate) fn log(&self, level: &str, message: &str, logger: &str) {
         let date = clock::date(self.world().now());
         self.err(&format!("[{date}] {level} {message} (org.apache.kafka.{logger})"));
     }
 
-    /// An error in the log of an admin client. `class` is one of its internals.
+    /// Logs an error of the admin client. `class` is a class in `clients.admin.internals`.
     pub(crate) fn log_of_admin(&self, message: &str, class: &str) {
         self.log(
             "ERROR",
@@ -85,7 +85,7 @@ impl Call<'_> {
         own.or_else(|| self.file_of_user(name)).ok_or_else(missing)
     }
 
-    /// `Utils.readFileAsString`.
+    /// Reads a file, and fails with the same exception as Kafka's `Utils.readFileAsString`.
     pub(crate) fn read_text(&self, name: &str) -> Result<String, Thrown> {
         let message = format!("Unable to read file {name}");
         self.read(name)
@@ -111,7 +111,7 @@ impl Call<'_> {
         self.world().setup().broker_ids.of(broker)
     }
 
-    /// `1,2,3`.
+    /// Formats the `node.id` of each broker as a list such as `1,2,3`.
     pub(crate) fn ids(&self, brokers: &[BrokerId]) -> String {
         joined(brokers.iter().map(|broker| self.id(*broker)), ",")
     }
@@ -125,13 +125,13 @@ impl Call<'_> {
             .find(|broker| i64::from(self.id(*broker)) == id)
     }
 
-    /// The brokers that clients are told about.
+    /// Returns the unfenced brokers, which are the ones advertised to clients.
     pub(crate) fn unfenced(&self) -> Vec<BrokerId> {
         let brokers = self.image().brokers.iter().filter(|(_, state)| !state.fenced);
         brokers.map(|(broker, _)| *broker).collect()
     }
 
-    /// Connects an admin client, and signs it in.
+    /// Connects an admin client and authenticates it.
     pub(crate) fn connect(&mut self) -> Outcome {
         let option = self.options.among("command-config admin.config").pop();
         let properties = self.properties_in(option.unwrap_or_default())?;
@@ -139,8 +139,8 @@ impl Call<'_> {
         Ok(self.authenticate(&properties, ADMIN).map_err(Thrown::in_future)?)
     }
 
-    /// Finds the first broker of `--bootstrap-server` that runs. `client` is the name in the log, and `failure` the
-    /// message of the client's constructor.
+    /// Connects to the first running server of `--bootstrap-server`, or else of `--bootstrap-controller`. `client` is
+    /// the client's name in the log, and `failure` the message that its constructor throws.
     pub(crate) fn connect_as(&mut self, client: &str, failure: &str) -> Outcome {
         match self.options.value("bootstrap-server")? {
             Some(servers) => self.connect_to(&servers, BROKER_PORT, client, failure),
@@ -153,8 +153,8 @@ impl Call<'_> {
         }
     }
 
-    /// Finds the first server of a list that runs. `first_port` is the port of the first broker, or of the first
-    /// controller.
+    /// Connects to the first running server in the comma-separated `servers`. `first_port` is the port of the first
+    /// broker, or of the first controller.
     pub(crate) fn connect_to(&mut self, servers: &str, first_port: u32, client: &str, failure: &str) -> Outcome {
         let fail = |message: &str| Thrown::config(message).inside(&Thrown::kafka("").class, Some(failure));
         let mut brokers = Vec::new();
@@ -210,7 +210,7 @@ impl Call<'_> {
         format!("localhost:{}", BROKER_PORT + u32::from(broker.0) - 1)
     }
 
-    /// Waits until a controller is active.
+    /// Returns `Stop::Wait` unless a controller is active. `call` names the admin call that has to wait.
     pub(crate) fn need_controller(&self, call: &'static str) -> Outcome {
         let why = "No controller is active, so nothing can be changed.".to_owned();
         self.world()
@@ -248,7 +248,7 @@ impl Call<'_> {
         Some((id, self.image().partitions.get(&id)?))
     }
 
-    /// `None` for a partition of a deleted topic.
+    /// Returns the topic name and number of a partition, or `None` if its topic was deleted.
     pub(crate) fn name_of(&self, id: PartitionId) -> Option<TopicPartition> {
         Some(TopicPartition::new(
             &self.image().topics.get(&id.topic)?.name,
@@ -256,7 +256,7 @@ impl Call<'_> {
         ))
     }
 
-    /// The replica that leads a partition. Waits while there is none.
+    /// Returns the leader replica of `partition`, or `Stop::Wait` while it has no running leader.
     pub(crate) fn leader(&self, partition: &TopicPartition) -> Outcome<&Replica> {
         let found = self
             .state(partition)
@@ -267,7 +267,7 @@ impl Call<'_> {
         })
     }
 
-    /// The leader's answer to ListOffsets; `None` if no record fits.
+    /// Returns the leader's response to ListOffsets, or `None` if no record matches `spec`.
     pub(crate) fn list_offset(&self, partition: &TopicPartition, spec: OffsetSpec) -> Outcome<Option<Offset>> {
         match self
             .leader(partition)?
@@ -281,7 +281,8 @@ impl Call<'_> {
         }
     }
 
-    /// Makes a call of Kafka's admin client. The inner error is Kafka's.
+    /// Makes a call of Kafka's admin client. The inner `Result` has Kafka's error code, and the outer one a failure of
+    /// the simulator.
     pub(crate) fn try_admin(
         &mut self,
         call: AdminCall,
@@ -320,7 +321,7 @@ impl Call<'_> {
                     self.note(&format!("The cluster stores this, but {}.", last.why));
                     Ok(Ok(()))
                 }
-                // The tool names the configs.
+                // The tool itself reports which configs are not simulated.
                 None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
                 _ => Err(Stop::Ours(format!("Nothing was done: {}.", last.why))),
             },

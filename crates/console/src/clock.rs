@@ -9,12 +9,12 @@ const DAY_MS: i64 = 86_400_000;
 /// The Julian day of 1970-01-01.
 const EPOCH_DAY: i64 = 2_440_588;
 
-/// A moment of the run in ms since 1970.
+/// Converts a simulated time to milliseconds since the Unix epoch.
 pub(crate) fn millis(at_us: Micros) -> i64 {
     START_MS + (at_us / 1_000).cast_signed()
 }
 
-/// A moment as logs write it: `2026-12-17 18:00:01,500`.
+/// Formats a simulated time as a log timestamp, such as `2026-12-17 18:00:01,500`.
 pub(crate) fn date(at_us: Micros) -> String {
     let (days, ms) = (millis(at_us) / DAY_MS, millis(at_us) % DAY_MS);
     let day = Date::from_julian_day((EPOCH_DAY + days) as i32).unwrap_or(Date::MAX);
@@ -36,7 +36,7 @@ pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
         let (&[year, month, day], &[hour, minute, second, ms]) = (&numbers(day)?[..], &numbers(time)?[..]) else {
             return None;
         };
-        // Java counts days beyond the end of a month on into the next.
+        // Java rolls days beyond the end of a month over into the next month.
         let first = Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
         let minutes = match numbers(zone.get(1..).unwrap_or_default()).as_deref() {
             _ if matches!(zone, "" | "Z") => 0,

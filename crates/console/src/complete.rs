@@ -8,7 +8,7 @@ use crate::tools::{self, TOOLS};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::World;
 
-/// The result of Tab.
+/// The result of tab completion in the terminal.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Completion {
     /// The text before the cursor, completed as far as it is certain.
@@ -24,7 +24,7 @@ pub(crate) fn complete(line: &str, world: &World, files: &Files) -> Completion {
     let path = before.rsplit([' ', ',']).next().unwrap_or_default();
     let done = &command[..command.rfind(' ').unwrap_or(0)];
     let words: Vec<String> = done.split_whitespace().map(str::to_owned).collect();
-    // The tool may stand behind `docker exec`.
+    // The tool may come after `docker exec`.
     let tool = words.iter().position(|word| tools::find(bare(word)).is_some());
     let is_in_container = words.len() > 2 && words.iter().any(|word| word == "exec");
     let start = tool.unwrap_or(if is_in_container { words.len() } else { 0 });
@@ -111,7 +111,7 @@ fn candidates(words: &[String], path: &str, world: &World, files: &Files) -> Vec
                 .map(|name| format!("{name}{}", if last == "--delete-config" { "" } else { "=" }))
                 .collect()
         }
-        // Each broker has its own folder, so the word is one name of a path.
+        // Each broker has its own folder, so only one path component is completed at a time.
         ("--files", _) => crate::data_folder::names_in(world, path),
         (_, "FILE") => files.keys().cloned().collect(),
         (_, choices) if choices.contains('|') => list(choices),

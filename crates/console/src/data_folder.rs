@@ -1,4 +1,5 @@
-//! The files in the data folders of the brokers. Any path whose last folder is a partition leads there.
+//! Simulates the files in the brokers' log directories. Any path whose last folder is named after a partition resolves
+//! to that partition.
 
 use crate::broker_names::BrokerNames;
 use crate::shell::pattern;
@@ -10,7 +11,7 @@ use std::sync::LazyLock;
 
 const EPOCHS_FILE: &str = "leader-epoch-checkpoint";
 
-/// Where a command runs.
+/// The environment in which a command runs: its container, its working directory, and the broker names in use.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Location {
     /// The container of `docker exec`.
@@ -21,7 +22,7 @@ pub(crate) struct Location {
 }
 
 impl Location {
-    /// A path from the root, with `/` between its names.
+    /// Resolves `path` against the working directory, to a normalised absolute path with `/` as the separator.
     pub(crate) fn absolute(&self, path: &str) -> String {
         let is_absolute = path.starts_with(['/', '~']) || path.contains(':');
         let start = if is_absolute { "" } else { &self.folder };
@@ -36,7 +37,7 @@ impl Location {
         format!("/{}", names.join("/"))
     }
 
-    /// The broker that a path or the container names.
+    /// Returns the broker that `path` names, or else the broker of the container.
     fn broker(&self, path: &str, world: &World) -> Option<BrokerId> {
         static NUMBER: LazyLock<Regex> = LazyLock::new(|| pattern(r"/(?:data|kafka|logs|broker)[a-z-]*(\d+)/"));
         let of_path = NUMBER
@@ -49,7 +50,8 @@ impl Location {
         }
     }
 
-    /// The log in the folder with that absolute path, and its broker. If the path names none, that is the leader.
+    /// Returns the broker and the log for the absolute path of a partition's folder. The broker defaults to the leader
+    /// if neither path nor container names one. `None` if there is no such replica.
     pub(crate) fn log<'w>(&self, folder: &str, world: &'w World) -> Option<(BrokerId, &'w Log)> {
         let (parent, name) = folder.rsplit_once('/')?;
         let (topic, index) = name.rsplit_once('-')?;
@@ -62,7 +64,8 @@ impl Location {
         Some((broker, world.replica_at(broker, id)?.log()))
     }
 
-    /// The text of a partition's `leader-epoch-checkpoint`: a version, a count, and where each epoch begins.
+    /// Returns the contents of the `leader-epoch-checkpoint` at `path`: a version, a count, and the start offset of
+    /// each epoch. `None` for any other path.
     pub(crate) fn leader_epochs(&self, path: &str, world: &World) -> Option<String> {
         let path = self.absolute(path);
         let (_, log) = self.log(path.strip_suffix(EPOCHS_FILE)?.strip_suffix('/')?, world)?;
@@ -71,7 +74,8 @@ impl Location {
         Some(lines.fold(format!("0\n{}\n", starts.len()), |text, line| text + &line))
     }
 
-    /// The names in a folder, if it is a partition or looks like a data folder.
+    /// Lists a partition's folder, or a folder that looks like a broker's log directory. Returns `None` for other
+    /// paths.
     pub(crate) fn list(&self, path: &str, world: &World) -> Option<Vec<String>> {
         static DATA: LazyLock<Regex> = LazyLock::new(|| pattern(r"/(data|(kafka|kraft)-[a-z-]*logs?)[-\d]*$"));
         let folder = self.absolute(path);
@@ -89,7 +93,7 @@ impl Location {
     }
 }
 
-/// What can follow a path, for Tab. Folders end in `/`.
+/// Returns the names that can follow `path`, for tab completion. Folders end in `/`.
 pub(crate) fn names_in(world: &World, path: &str) -> Vec<String> {
     let names = match path {
         "" => Vec::new(),

@@ -1,4 +1,4 @@
-//! The order of a Java `HashMap`, which is the order of many tables.
+//! Reproduces the iteration order of a Java `HashMap`, in which Kafka's tools print many tables.
 
 use partitura_engine::server::coordinator::partition_for::java_hash;
 use tiny_sort::stable::{sort, sort_by_key};
@@ -16,7 +16,7 @@ impl TopicPartition {
         Self { topic, index }
     }
 
-    /// `TopicPartition.hashCode`.
+    /// Returns the same value as Java's `TopicPartition.hashCode`.
     pub(crate) fn hash(&self) -> i32 {
         let index = (self.index as i32).wrapping_add(31).wrapping_mul(31);
         index.wrapping_add(java_hash(&self.topic))
@@ -29,10 +29,12 @@ impl std::fmt::Display for TopicPartition {
     }
 }
 
-/// The bucket of a hash in a map with that many entries, and at least `least` buckets.
+/// Returns the bucket index of `hash` in a Java `HashMap` with `entries` entries and at least `least` buckets.
 pub(crate) fn bucket(hash: i32, entries: usize, least: usize) -> usize {
+    // A `HashMap` has a load factor of 0.75, and its number of buckets is a power of two.
     let size = (entries * 4).div_ceil(3).next_power_of_two().max(least);
     let hash = hash.cast_unsigned();
+    // A `HashMap` mixes the high bits of a hash into the low bits that select the bucket.
     (hash ^ (hash >> 16)) as usize & (size - 1)
 }
 
@@ -54,14 +56,14 @@ pub(crate) fn partitions_by_hash(partitions: &mut [TopicPartition]) {
     sort_by_key(partitions, |partition| bucket(partition.hash(), entries, 16));
 }
 
-/// Sorts, and removes what is there twice.
+/// Sorts `items` and removes duplicates.
 pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
     sort(&mut items);
     items.dedup();
     items
 }
 
-/// The first item that is there for the second time.
+/// Returns the first item that duplicates an earlier one.
 pub(crate) fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
     let index = (1..items.len()).find(|index| items[..*index].contains(&items[*index]))?;
     Some(&items[index])

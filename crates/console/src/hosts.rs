@@ -1,4 +1,4 @@
-//! Which broker an address means. The brokers are at `localhost`, but a tutorial has its own names for them.
+//! Resolves an address to a simulated broker. The brokers are at `localhost`, but tutorials use their own host names.
 
 use crate::data_folder::Location;
 use crate::shell::pattern;
@@ -7,19 +7,19 @@ use partitura_engine::sim::World;
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
-/// The port of the first broker. The others follow, and so do the controllers from [`CONTROLLER_PORT`].
+/// The port of the first broker. Further brokers use the following ports, as controllers do from [`CONTROLLER_PORT`].
 pub(crate) const BROKER_PORT: u32 = 9092;
 pub(crate) const CONTROLLER_PORT: u32 = 9192;
 
-/// The middle of the line that says which broker an address is. A terminal shows each such line once.
+/// The middle of the note that says which broker an address was mapped to. A terminal shows each such note only once.
 pub(crate) const TAKEN_FOR: &str = " is taken for broker ";
 
-/// What stands behind an entry of `bootstrap.servers`.
+/// The result of resolving one entry of `bootstrap.servers`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Resolved<'a> {
     /// The entry is the address of this broker.
     Own(BrokerId),
-    /// The entry is another address, which is taken for this broker.
+    /// The entry is a foreign address, such as one from a tutorial, which is mapped to this broker.
     Taken(BrokerId),
     /// This host does not exist.
     Unknown(&'a str),
@@ -27,12 +27,13 @@ pub(crate) enum Resolved<'a> {
     Invalid,
 }
 
-/// For a command that runs in a container, `localhost` is that container.
+/// Resolves one entry of `bootstrap.servers`. `first_port` is the port of the first broker or controller. Inside a
+/// container, `localhost` means that container.
 pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location, world: &World) -> Resolved<'a> {
     let address = server.rsplit("://").next().unwrap_or(server);
     let (host, port) = match address.rsplit_once(':').map(|(host, port)| (host, port.parse::<u16>())) {
         Some((host, Ok(port))) => (host, u32::from(port)),
-        // A placeholder of a manual.
+        // A placeholder from a manual, such as `<host:port>`.
         _ if address.ends_with(['>', '}', ']']) || address.to_ascii_lowercase().ends_with("port") => {
             (address, first_port)
         }
@@ -63,7 +64,7 @@ pub(crate) fn resolve<'a>(server: &'a str, first_port: u32, location: &Location,
     Resolved::Taken(named.or(any).unwrap_or(BrokerId(1)))
 }
 
-/// Whether a name says that it does not exist, so that the error of a wrong host can be tried.
+/// Whether `host` is obviously nonexistent, such as `nosuchhost`, which lets users try out the error for a wrong host.
 fn is_made_to_fail(host: &str) -> bool {
     static NAMES: LazyLock<Regex> =
         LazyLock::new(|| pattern(r"\.invalid$|^(no-?(such|host|where)|non-?exist|does-?not-?exist|unknown)"));

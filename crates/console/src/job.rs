@@ -1,19 +1,19 @@
-//! Commands that run for a while.
+//! Long-running commands of the terminal.
 
 use crate::call::Call;
 use crate::thrown::Outcome;
 
 /// A running command. It ends by returning [`Stop::Exit`](crate::thrown::Stop::Exit), or another error.
 pub(crate) trait Job {
-    /// Does what is possible at this moment.
+    /// Advances the job as far as it can at the current simulated time.
     fn poll(&mut self, call: &mut Call) -> Outcome;
 
-    /// Ctrl-C. The job has to end by itself, now or in a later poll.
+    /// Handles Ctrl-C. The job must end by itself, now or in a later poll.
     fn interrupt(&mut self, _call: &mut Call) -> Outcome {
         Err(crate::thrown::Stop::Exit(130))
     }
 
-    /// Whether it reads lines that the person types.
+    /// Whether the job reads lines that the user types.
     fn reads_input(&self) -> bool {
         false
     }
@@ -21,12 +21,12 @@ pub(crate) trait Job {
     /// Takes a typed line, or `None` for Ctrl-D.
     fn input(&mut self, _line: Option<String>) {}
 
-    /// Whether nothing happens before the next typed line.
+    /// Whether the job has nothing to do until the user types another line.
     fn is_idle(&self) -> bool {
         false
     }
 
-    /// Whether only Ctrl-C ends it.
+    /// Whether the job runs until Ctrl-C.
     fn is_endless(&self) -> bool {
         false
     }

@@ -1,7 +1,8 @@
 //! A terminal with Kafka's command-line tools, for the simulated cluster. Options, tables, errors and exit status are
 //! those of Kafka 4.4.0; `crates/console/tests/console` compares them with recordings.
 //!
-//! **Invariant:** a tool only reads the world. Whatever it changes is an action of the [`Run`], so a link has it.
+//! **Invariant:** a tool only reads the world. Every change is an action of the [`Run`], so a link to the run replays
+//! it.
 //!
 //! Start at [`Terminal`]. Each tool is a `tools::Tool` in a file of its own.
 

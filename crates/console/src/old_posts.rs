@@ -1,11 +1,11 @@
-//! What replaced the commands of older posts and books.
+//! Hints for the obsolete tools, options and configs that older blog posts and books still use.
 
 const BOOTSTRAP: &str = "Use --bootstrap-server localhost:9092.";
 
 pub(crate) const NO_FILE: &str =
     "This terminal has only the files that you make, as with cat > NAME <<EOF, or drop on it. ls lists them.";
 
-/// Words of a command that no longer work, each with its line.
+/// Obsolete options, configs, classes and tools, each with a hint on what to use instead.
 const REPLACED: [(&str, &str); 26] = [
     (
         "--zookeeper",
@@ -80,7 +80,8 @@ const REPLACED: [(&str, &str); 26] = [
     ),
 ];
 
-/// The line for a command that has failed with this output, if an old word is the reason.
+/// Returns a hint on what to use instead, if the error output `errors` shows that the command failed because of
+/// something obsolete or a missing file.
 pub(crate) fn replacement(words: &[String], errors: &str) -> Option<&'static str> {
     let has = |word: &str| words.iter().any(|given| given.contains(word));
     if errors.contains("the kafka-configs tool can be used") {

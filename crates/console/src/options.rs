@@ -1,10 +1,10 @@
-//! The options of a tool, read as JOpt Simple reads them. Its messages are part of what the tools print, so no other
-//! parser can stand in for it.
+//! Parses the options of a tool as JOpt Simple does. The tools print that library's error messages, so no other parser
+//! can be used.
 
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 
-/// One line of a tool's table of options: `--topic NAME  what it does`. `[NAME]` is a value that may be missing. An
-/// option without a description is not in the help.
+/// An option of a tool, parsed from a line such as `--topic NAME  what it does`. `[NAME]` marks an optional value. An
+/// option without a description is left out of the help.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Spec {
     pub(crate) name: &'static str,
@@ -32,8 +32,8 @@ pub(crate) fn specs(table: &'static str) -> impl Iterator<Item = Spec> {
 pub(crate) struct Options(pub(crate) Vec<(&'static str, Option<String>)>);
 
 impl Options {
-    /// Reads the words after the tool's name. Words that are no option are ignored. With `abbreviations`, the start of
-    /// a name is enough.
+    /// Parses the arguments after the tool's name, and ignores those that are not options. With `abbreviations`, a
+    /// unique prefix of an option's name is accepted.
     pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, Thrown> {
         let (mut given, mut words) = (Vec::new(), words.iter().peekable());
         while let Some(word) = words.next().filter(|word| *word != "--") {
@@ -84,7 +84,7 @@ impl Options {
         named.filter_map(|(_, value)| value.clone()).collect()
     }
 
-    /// The value of an option that may be given once.
+    /// Returns the value of an option, or `None` if it is missing. Fails if the option was given several values.
     pub(crate) fn value(&self, name: &str) -> Outcome<Option<String>> {
         let mut values = self.values(name);
         if values.len() > 1 {
@@ -94,12 +94,14 @@ impl Options {
         Ok(values.pop())
     }
 
-    /// The value of an option that may be given once; empty if it is missing.
+    /// Returns the value of an option, or an empty string if it is missing. Fails if the option was given several
+    /// values.
     pub(crate) fn text(&self, name: &str) -> Outcome<String> {
         Ok(self.value(name)?.unwrap_or_default())
     }
 
-    /// The value of an option that may be given once, as a Java `long`.
+    /// Returns the value of an option as a Java `long`, or `None` if it is missing. Fails if it is repeated or is not a
+    /// number.
     pub(crate) fn number(&self, name: &str) -> Outcome<Option<i64>> {
         let Some(text) = self.value(name)? else { return Ok(None) };
         text.parse().map(Some).map_err(|_| {
@@ -108,7 +110,8 @@ impl Options {
         })
     }
 
-    /// `CommandLineUtils.checkRequiredArgs`.
+    /// Fails with a usage error if one of the space-separated options in `names` is missing
+    /// (`CommandLineUtils.checkRequiredArgs`).
     pub(crate) fn require(&self, names: &str) -> Outcome {
         match names.split(' ').find(|name| !self.has(name)) {
             Some(name) => usage(&format!("Missing required argument \"[{name}]\"")),
@@ -116,7 +119,8 @@ impl Options {
         }
     }
 
-    /// `CommandLineUtils.checkInvalidArgs`.
+    /// Fails with a usage error if `name` is combined with one of the space-separated options in `with`
+    /// (`CommandLineUtils.checkInvalidArgs`).
     pub(crate) fn forbid(&self, name: &str, with: &str) -> Outcome {
         match self.among(with).into_iter().find(|other| *other != name) {
             Some(other) if self.has(name) => {
@@ -126,7 +130,8 @@ impl Options {
         }
     }
 
-    /// The one of these actions that was given.
+    /// Returns which of the space-separated action options in `names` was given. Fails with a usage error unless there
+    /// is exactly one.
     pub(crate) fn action(&self, names: &'static str, listed: &str) -> Outcome<&'static str> {
         match self.among(names)[..] {
             [action] => Ok(action),

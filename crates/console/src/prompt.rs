@@ -1,6 +1,6 @@
-//! What a terminal waits for.
+//! The prompt of a terminal.
 
-/// What the next typed line is for.
+/// The kind of input that the terminal expects on the next line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Prompt {
     /// A new command.
@@ -9,12 +9,12 @@ pub enum Prompt {
     Continuation,
     /// A record for a console producer.
     Record,
-    /// A command runs that reads nothing. The line waits for its end.
+    /// A command is running and reads no input. A typed line is queued until the command ends.
     Running,
 }
 
 impl Prompt {
-    /// What stands before the line.
+    /// The prompt text that is shown before the input.
     #[must_use]
     pub fn text(self) -> &'static str {
         match self {
@@ -25,7 +25,7 @@ impl Prompt {
         }
     }
 
-    /// Says how to get back to the shell, while a command runs.
+    /// Returns a hint on how to get back to the shell, or `None` if no command is running.
     #[must_use]
     pub fn hint(self) -> Option<&'static str> {
         match self {

@@ -1,8 +1,8 @@
-//! What a terminal needs of the run that it is attached to.
+//! The interface between a terminal and the simulation run that it is attached to.
 
 use partitura_engine::sim::{Command, World};
 
-/// A run that can be read and acted on. The caller lets its time pass.
+/// A simulation run that a terminal can inspect and act on. The caller advances its simulated time.
 pub trait Run {
     /// The world at this moment.
     fn world(&self) -> &World;
@@ -10,16 +10,16 @@ pub trait Run {
     /// Carries out an action now.
     ///
     /// # Errors
-    /// A sentence for the person, if the run cannot take the action.
+    /// A message for the user, if the run cannot accept the action.
     fn act(&mut self, command: Command) -> Result<(), String>;
 
-    /// Asks to show a topic, and one of its groups.
+    /// Asks the UI to show a topic, and optionally one of its consumer groups.
     fn show(&mut self, _topic: &str, _group: Option<&str>) {}
 
-    /// The link that plays this run again.
+    /// Returns the link that replays this run.
     ///
     /// # Errors
-    /// Why there is none.
+    /// A message that says why the run has no link.
     fn link(&self) -> Result<String, String> {
         Err("This run has no link.".to_owned())
     }

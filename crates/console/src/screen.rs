@@ -1,23 +1,23 @@
-//! What commands print.
+//! The buffered output of commands.
 
 use std::cell::RefCell;
 
-/// Where a text goes.
+/// The stream that a piece of terminal output belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stream {
     /// Standard output.
     Out,
     /// Standard error.
     Err,
-    /// The help text after a mistake, which the real tools print to standard error.
+    /// The help text after a usage error, which the real tools print to standard error.
     Usage,
-    /// A line of our own, which the real tool does not print.
+    /// A hint from Partitura, which the real tool does not print.
     Note,
-    /// What the person typed, with its prompt.
+    /// The echo of a typed line, with its prompt.
     Echo,
 }
 
-/// Texts in the order in which they were printed. A tool can print while it reads the world.
+/// A buffer of output, in the order of printing. The `RefCell` lets a tool print while it borrows the world.
 #[derive(Debug, Default)]
 pub(crate) struct Screen(RefCell<Vec<(Stream, String)>>);
 
@@ -36,7 +36,7 @@ impl Screen {
         self.write(stream, "\n");
     }
 
-    /// Adds a line of our own, unless it is there already.
+    /// Adds a hint from Partitura, unless the buffer already contains it.
     pub(crate) fn note_once(&self, line: &str) {
         if !self
             .0

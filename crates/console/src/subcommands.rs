@@ -1,23 +1,23 @@
-//! The options of the tools with subcommands, read as argparse4j reads them.
+//! Parses the options of the tools with subcommands as argparse4j does.
 
 use crate::call::Call;
 use crate::options::Options;
 use crate::thrown::{Outcome, Stop};
 
-/// How a tool is written. A usage is a list with `|` between its parts, such as `--topic TOPIC|[--status]`. Parts in
-/// brackets may be missing.
+/// The command-line syntax of a tool with subcommands. A usage string separates its parts with `|`, as in
+/// `--topic TOPIC|[--status]`. Parts in brackets are optional.
 pub(crate) struct Syntax {
     /// The program's name in messages.
     pub(crate) program: &'static str,
-    /// The options before the subcommand, and its place.
+    /// The usage string of the tool: its global options, and where the subcommand goes.
     pub(crate) usage: &'static str,
-    /// What stands before a subcommand in its own usage.
+    /// The options that the usage message of a subcommand shows before the subcommand's name.
     pub(crate) before: &'static str,
-    /// Names and usages.
+    /// The name and the usage string of each subcommand.
     pub(crate) commands: &'static [(&'static str, &'static str)],
 }
 
-/// The width at which a usage is broken, and the start of the further lines.
+/// The column at which a usage message wraps. `INDENT` is the indentation of its continuation lines.
 const WIDTH: usize = 75;
 const INDENT: usize = 29;
 
@@ -31,7 +31,7 @@ fn options(usage: &'static str) -> impl Iterator<Item = (&'static str, bool, boo
 }
 
 impl Syntax {
-    /// For a tool without subcommands that reads its words itself.
+    /// An empty syntax, for a tool that has no subcommands and parses its own arguments.
     pub(crate) const OWN: Self = Self {
         program: "",
         usage: "",
@@ -39,7 +39,8 @@ impl Syntax {
         commands: &[],
     };
 
-    /// Reads the words into the call's options, and returns the subcommand.
+    /// Parses the arguments into `call.options`, and returns the name of the subcommand. On an error, prints the usage
+    /// and exits.
     pub(crate) fn parse(&self, call: &mut Call) -> Outcome<&'static str> {
         let (mut command, mut given) = (None::<(&'static str, &'static str)>, Options::default());
         let mut words = call.words.iter().skip(1);
@@ -114,7 +115,8 @@ impl Syntax {
         Stop::Exit(1)
     }
 
-    /// All subcommands and options, for Tab.
+    /// Returns the candidates for tab completion: the options of the subcommand in `typed`, or else the global options
+    /// and all subcommands.
     pub(crate) fn words(&self, typed: &[String]) -> Vec<String> {
         let command = self
             .commands

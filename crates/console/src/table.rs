@@ -1,7 +1,8 @@
 //! The two kinds of tables that the tools print.
 
-/// A table with spaces. `columns` is such as `GROUP:15|LAG=15|HOST`: a column is at least as wide as the number after
-/// `:`, exactly as wide as that after `=`, and otherwise not padded. Rows have `|`-free cells in the same order.
+/// Formats a space-separated table. In `columns`, such as `GROUP:15|LAG=15|HOST`, `:15` fits the column to its longest
+/// cell but to at least 15, `=15` always pads to 15, and a bare name is not padded. Each row has its cells in the same
+/// order, without `|`.
 pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
     let (mut header, mut widths) = (Vec::new(), Vec::new());
     for (index, column) in columns.split('|').enumerate() {
@@ -13,7 +14,7 @@ pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
     lines(&header, rows, &widths, " ", "\n")
 }
 
-/// A table with tabs (`ToolsUtils.prettyPrintTable`). `columns` has spaces between the names.
+/// Formats a tab-separated table (`ToolsUtils.prettyPrintTable`). `columns` holds the headers, separated by spaces.
 pub(crate) fn tabbed(columns: &str, rows: &[Vec<String>]) -> String {
     let header: Vec<String> = columns.split(' ').map(str::to_owned).collect();
     let width = |(index, name): (usize, &String)| longest(rows, index).max(name.len());
@@ -21,12 +22,12 @@ pub(crate) fn tabbed(columns: &str, rows: &[Vec<String>]) -> String {
     lines(&header, rows, &widths, "\t", "\t\n")
 }
 
-/// The cells of a row.
+/// Converts the cells of a table row to strings.
 pub(crate) fn row(cells: &[&dyn std::fmt::Display]) -> Vec<String> {
     cells.iter().map(ToString::to_string).collect()
 }
 
-/// A value, or a dash for none.
+/// Formats a value for a table cell, with `-` for `None`.
 pub(crate) fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
 }

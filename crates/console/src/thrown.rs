@@ -4,7 +4,7 @@ use crate::job::Job;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::AdminRefusal;
 
-/// An exception. A stack trace is cut to its first line and its causes.
+/// A Java exception as a tool prints it. The stack trace is reduced to its first line and its causes.
 #[derive(Debug, Clone)]
 pub(crate) struct Thrown {
     pub(crate) class: String,
@@ -13,21 +13,22 @@ pub(crate) struct Thrown {
     pub(crate) causes: Vec<String>,
 }
 
-/// Why a tool does not simply end with status 0.
+/// The reason why a tool returns early, instead of finishing with exit status 0.
 pub(crate) enum Stop {
-    /// The tool has printed all that it prints.
+    /// The tool has printed its output and exits with this status.
     Exit(i32),
     /// The tool prints this line and its help text (`CommandLineUtils.printUsageAndExit`).
     Usage(String),
     Threw(Thrown),
-    /// The tool has changed nothing, and starts again in a moment. `call` is what times out in the end.
+    /// The tool has changed nothing and is retried shortly. `why` explains the wait to the user, and `call` names the
+    /// admin call in the final timeout message.
     Wait {
         why: String,
         call: &'static str,
     },
-    /// Partitura cannot do this. The sentence says why.
+    /// Partitura does not support the command as given, and shows this message instead.
     Ours(String),
-    /// The tool continues to run.
+    /// The tool keeps running as this job, which the terminal polls.
     Runs(Box<dyn Job>),
 }
 
@@ -39,7 +40,7 @@ impl From<Thrown> for Stop {
     }
 }
 
-/// Ends a tool with a line and its help text.
+/// Ends a tool with a usage error: `message`, followed by the tool's help text.
 pub(crate) fn usage<T>(message: &str) -> Outcome<T> {
     Err(Stop::Usage(message.to_owned()))
 }
@@ -53,7 +54,8 @@ impl Thrown {
         }
     }
 
-    /// An exception of `org.apache.kafka.common.errors`, without the `Exception` at the end of its name.
+    /// Creates an exception of `org.apache.kafka.common.errors`. `name` is the class name without the `Exception`
+    /// suffix.
     pub(crate) fn api(name: &str, message: &str) -> Self {
         Self::new(&format!("org.apache.kafka.common.errors.{name}Exception"), message)
     }
@@ -62,7 +64,7 @@ impl Thrown {
         Self::new("java.lang.IllegalArgumentException", message)
     }
 
-    /// `AdminCommandFailedException`.
+    /// Creates an `AdminCommandFailedException`.
     pub(crate) fn failed(message: &str) -> Self {
         Self::new("org.apache.kafka.tools.AdminCommandFailedException", message)
     }
@@ -75,7 +77,8 @@ impl Thrown {
         Self::new("org.apache.kafka.common.KafkaException", message)
     }
 
-    /// The exception for a refusal of the controller, with its message.
+    /// Creates the exception for an admin request that the controller rejected, with the controller's message if there
+    /// is one.
     pub(crate) fn from_refusal(refusal: AdminRefusal) -> Self {
         let usual = Self::from_error(refusal.error);
         match refusal.message {
@@ -84,7 +87,8 @@ impl Thrown {
         }
     }
 
-    /// The exception of an error code, with Kafka's default message where a tool can meet it (`Errors`).
+    /// Creates the exception for an error code. The codes that a tool can encounter get Kafka's default message
+    /// (`Errors`).
     pub(crate) fn from_error(error: ErrorCode) -> Self {
         use ErrorCode as E;
         let message = match error {
@@ -122,8 +126,8 @@ impl Thrown {
         Self::api(&name, message)
     }
 
-    /// Wraps this exception as the cause of another one. Without a message, the outer one has the first line of this
-    /// one.
+    /// Wraps this exception as the cause of a new one of class `class`. If `message` is `None`, the first line of the
+    /// cause serves as the message.
     #[must_use]
     pub(crate) fn inside(self, class: &str, message: Option<&str>) -> Self {
         let line = self.to_string();
@@ -144,7 +148,7 @@ impl Thrown {
         self.inside("java.lang.RuntimeException", None)
     }
 
-    /// The exception inside a `KafkaFuture`'s, or else itself.
+    /// Returns the cause of an `ExecutionException` from a `KafkaFuture`. Any other exception is returned unchanged.
     pub(crate) fn unwrapped(&self) -> Self {
         match self.message.split_once(": ") {
             Some((class, message)) if self.class.ends_with("ExecutionException") => Self::new(class, message),
@@ -152,7 +156,7 @@ impl Thrown {
         }
     }
 
-    /// `printStackTrace()`, without the last line end.
+    /// Returns the output of `printStackTrace()`, without the final newline.
     pub(crate) fn trace(&self) -> String {
         let causes = self.causes.iter();
         causes.fold(self.to_string(), |text, cause| text + "\nCaused by: " + cause)

@@ -1,13 +1,14 @@
-//! The bounds of a server.
+//! The resource limits of a server.
 
-/// What a server may use. At one of these limits it refuses all writes with `POLICY_VIOLATION`, and says so.
+/// The resources that a server may use. At any of these limits it rejects all writes with `POLICY_VIOLATION`, and
+/// reports why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ServeLimits {
     /// The resident memory of the process, in bytes.
     pub memory_bytes: u64,
-    /// The temporary file with the batches, in bytes. Retention does not make it smaller.
+    /// The maximum size of the temporary file that stores the batches. Retention does not shrink the file.
     pub payload_bytes: u64,
-    /// The journal, in bytes. Other requests than writes are recorded up to twice this size.
+    /// The journal size at which writes are rejected. Other requests are recorded up to twice this size.
     pub journal_bytes: u64,
 }
 
@@ -24,17 +25,18 @@ impl Default for ServeLimits {
 impl ServeLimits {
     /// The largest request, in bytes. It is Kafka's `socket.request.max.bytes`. A larger one closes its connection.
     pub const REQUEST_BYTES: usize = 100 << 20;
-    /// The most requests of a connection without a response. The server reads no more from it until one is answered.
+    /// The maximum number of in-flight requests per connection. At the limit, the server stops reading until one is
+    /// answered.
     pub const OPEN_REQUESTS: usize = 64;
-    /// The most connections of all brokers together.
+    /// The maximum number of connections over all brokers.
     pub const CONNECTIONS: usize = 4_000;
-    /// The most bytes that wait for a client that does not read them. Then its connection is closed.
+    /// The maximum number of bytes buffered for a client that does not read. Beyond that, its connection is closed.
     pub(crate) const UNREAD_BYTES: usize = 128 << 20;
-    /// The most topics, groups or partitions that one request of an administrator can change.
+    /// The maximum number of topics, groups or partitions that one admin request can change.
     pub(crate) const PARTS_OF_REQUEST: usize = 5_000;
-    /// The most bytes of all batches of a write, after they are unpacked.
+    /// The maximum total size of the batches of a Produce request after decompression.
     pub(crate) const UNPACKED_BYTES: usize = Self::REQUEST_BYTES;
-    /// The most records of a write.
+    /// The maximum number of records in a Produce request.
     pub(crate) const RECORDS_OF_REQUEST: usize = 500_000;
     /// `fetch.max.bytes` of the brokers.
     pub(crate) const FETCH_BYTES: u32 = 8 << 20;

@@ -10,10 +10,10 @@ macro_rules! shipped {
     };
 }
 
-/// The scenario of a server that is given none: three brokers without a topic.
+/// The default scenario of a server: three brokers and no topic.
 pub const EMPTY_CLUSTER: &str = include_str!("cluster.toml");
 
-/// The names and the texts of the scenarios with a fault.
+/// The name and the TOML text of each built-in fault scenario.
 pub const SHIPPED: [(&str, &str); 5] = shipped!(
     "failover",
     "clean-restart",
@@ -22,7 +22,7 @@ pub const SHIPPED: [(&str, &str); 5] = shipped!(
     "isolated-leader"
 );
 
-/// The settings that cannot be above the number of brokers.
+/// The settings that count replicas, and so cannot exceed the number of brokers.
 const COPIES: [&Setting; 6] = [
     Setting::REPLICATION_FACTOR,
     Setting::DEFAULT_REPLICATION_FACTOR,
@@ -37,11 +37,11 @@ fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, String> 
     header.to_scenario().map(|scenario| scenario.setup)
 }
 
-/// Reads changes such as `num.partitions=6` for the scenario with this text, and returns their names and values. With
-/// fewer brokers, the numbers of copies get smaller, too.
+/// Parses overrides such as `num.partitions=6` for the scenario in `text` into names and values. If they reduce the
+/// number of brokers, replication factors and minimum ISR sizes are lowered to fit.
 ///
 /// # Errors
-/// The first mistake. It begins with its change.
+/// The message for the first invalid override, prefixed with that override.
 pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, String> {
     let (setup, mut settings) = (setup_of(text, &[])?, Vec::<(String, String)>::new());
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
@@ -78,8 +78,8 @@ fn or_set(settings: &mut Vec<(String, String)>, setting: &Setting, value: &str) 
     }
 }
 
-/// Lets the brokers tell users apart, for their permissions and their quotas. Unless the scenario or a setting says
-/// otherwise, each user may use all that no ACL is about.
+/// Enables authentication, so that the brokers can apply ACLs and quotas per user. Unless the scenario or a setting
+/// says otherwise, a resource without an ACL is open to all users.
 pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, String)>)) -> Result<(), String> {
     let is_given = settings.iter().any(|(name, _)| name == Setting::SECURITY_PROTOCOL.name);
     if !is_given && !setup_of(text, &[])?.broker.is_secured {
@@ -89,7 +89,8 @@ pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, Strin
     Ok(())
 }
 
-/// What to use instead of a setting that only counts when the scenario creates a topic.
+/// Returns advice on what to use instead of a setting that only applies to topics that the scenario creates. `None` for
+/// other settings.
 fn instead_of(setting: &Setting) -> Option<&'static str> {
     match setting {
         _ if setting == Setting::PARTITIONS => Some("Use num.partitions"),
@@ -103,7 +104,8 @@ fn instead_of(setting: &Setting) -> Option<&'static str> {
     }
 }
 
-/// How to change a config of brokers that is the default for topics, such as `log.retention.ms`.
+/// Returns advice on how to set a broker config that is a default for topics, such as `log.retention.ms`. `None` for
+/// other names.
 fn how_to_set_default(name: &str) -> Option<String> {
     let of_topic = ConfigDefinition::from_synonym(name)?.name;
     Some(format!(

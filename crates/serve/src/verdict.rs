@@ -1,4 +1,4 @@
-//! The verdict of a server.
+//! The final report of a server: the outcome of the records and of the scripted faults.
 
 use crate::ErrorOrder;
 use partitura_engine::sim::{ExternalReport, World};
@@ -7,23 +7,23 @@ use serde::Serialize;
 /// What became of the records of real clients, and whether the faults were played.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ServeVerdict {
-    /// The records, by topic and by client.
+    /// The outcome of the records, by topic and by client.
     #[serde(flatten)]
     pub report: ExternalReport,
     /// Number of the script's actions whose time has come.
     pub actions_played: usize,
-    /// Number of all its actions.
+    /// The total number of actions in the script.
     pub actions_in_script: usize,
     /// Records that the server has refused at one of its limits.
     pub refused_at_limit: u64,
-    /// The ordered errors that no request has got. `times` is what is left of each.
+    /// The requested error injections that were not used up. `times` is the remaining count of each.
     pub not_injected: Vec<ErrorOrder>,
-    /// The digest of the trace, as 16 hexadecimal digits. A replay of the journal has the same.
+    /// The digest of the trace, as 16 hexadecimal digits. A replay of the journal gives the same digest.
     pub digest: String,
 }
 
 impl ServeVerdict {
-    /// The verdict at this moment.
+    /// Returns the verdict for the current state of `world`. `refused_at_limit` and `not_injected` are left empty.
     pub fn from_world(world: &World) -> Self {
         Self {
             report: world.external_report(),

@@ -1,4 +1,5 @@
-//! `partitura advise`: *Your cluster* without a browser.
+//! `partitura advise`: checks a real cluster from the output of its tools and its configuration files, as the page
+//! *Your cluster* does.
 
 mod text;
 
@@ -80,7 +81,7 @@ pub(crate) fn advise(args: &Args) -> Result<(), Failure> {
             report.now.is_unwell() || verdicts.iter().any(Verdict::is_confirmed),
         )
     };
-    // A reader that stops early must not turn a bad cluster into a good one.
+    // A broken pipe must not hide the exit status of an unhealthy cluster.
     match io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout) {
         Ok(()) | Err(Failure::NobodyReads) => {}
         Err(failure) => return Err(failure),
@@ -116,7 +117,8 @@ fn session(args: &Args) -> Result<Session, Failure> {
     Ok(session)
 }
 
-/// One byte more than the advisor reads, so that it can refuse a larger file.
+/// Reads a file, or standard input for `-`. Stops after `MAX_BYTES + 1` bytes, so that the advisor can detect and
+/// refuse a file that is too large.
 fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
     let source: Box<dyn Read> = if path == Path::new("-") {
         Box::new(io::stdin())

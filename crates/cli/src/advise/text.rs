@@ -1,4 +1,4 @@
-//! The report as text, with the sections and the sentences of the page.
+//! Formats the advisor's report as text, with the same sections and sentences as the web page.
 
 use crate::table;
 use partitura_advisor::failure::{FAILURE_COLUMNS, FailureRow};
@@ -12,10 +12,10 @@ use partitura_advisor::state::TopicState;
 use partitura_advisor::{PartitionList, Receipt, Report};
 use partitura_run::trial::Trial;
 
-/// The most topics that a list names. JSON has all.
+/// The maximum number of topics in a list of the text report. The JSON output has all topics.
 const MAX_TOPICS: usize = 20;
 
-/// `asked` is the topic whose questions are answered.
+/// Formats the advisor's report as text. `asked` is the topic of the section "What if", if the user requested one.
 pub(super) fn render(report: &Report, verdicts: &[Verdict], advice: &[Advice], asked: Option<&TopicState>) -> String {
     if !report.has_answers() {
         return String::new();
@@ -168,7 +168,8 @@ fn risk(report: &Report, risk: &Risk, verdict: &Verdict) -> Vec<String> {
     lines
 }
 
-/// Commands are not indented, so that a here-document in them still ends when it is copied.
+/// Formats the instructions for a fix as Markdown. Commands are not indented, so that a here-document in them still
+/// terminates when it is pasted.
 fn steps(instructions: &Instructions) -> Vec<String> {
     let mut lines = Vec::new();
     for (heading, blocks) in instructions.parts() {
@@ -219,7 +220,7 @@ fn known(report: &Report) -> Vec<String> {
     lines
 }
 
-/// What became of a file.
+/// Returns lines that say what the advisor read from an input file, or why it refused the file.
 pub(super) fn receipt(receipt: &Receipt) -> Vec<String> {
     let name = receipt.file.as_deref().unwrap_or("standard input");
     let Some(refusal) = &receipt.refusal else {

@@ -47,7 +47,8 @@ pub(super) struct Placed<'a> {
     partitioner_class: Option<&'static str>,
 }
 
-/// Returns an entry for each client, in the order of the measurements.
+/// Returns the partition that each client library and partitioner setting chooses for `key`, in the order of
+/// `Client::all`.
 pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item = Placed<'a>> {
     let placed = |client: Client| {
         let (library, partitioner) = (client.library, client.partitioner());

@@ -10,13 +10,13 @@ use std::io;
 #[derive(Debug, Serialize)]
 pub(super) struct Hashed<'a> {
     key: &'a str,
-    /// The hashed bytes, if they differ from the text of `key`.
+    /// The hashed bytes in hexadecimal. `None` if the key is given as plain text.
     #[serde(skip_serializing_if = "Option::is_none")]
     bytes_hex: Option<String>,
     /// The id of the schema with which the key was written, if a schema registry seems to have been used.
     #[serde(skip_serializing_if = "Option::is_none")]
     schema_id: Option<u32>,
-    /// Signed, as in Java.
+    /// The murmur2 hash of the key, signed as in Java.
     murmur2: i32,
     positive: u32,
     partition: u32,

@@ -56,13 +56,13 @@ impl<'a> Key<'a> {
         })
     }
 
-    /// The bytes in hexadecimal, if they differ from the text.
+    /// The key's bytes in hexadecimal. `None` if the key is given as plain text.
     fn hex(&self) -> Option<String> {
         let hex = || self.bytes.iter().map(|byte| format!("{byte:02x}")).collect();
         (self.encoding != KeyEncoding::Text).then(hex)
     }
 
-    /// The key in quotes, with its bytes if they differ from the text.
+    /// Formats the key in quotes, followed by its encoding and bytes unless it is given as plain text.
     fn shown(&self) -> io::Result<String> {
         let quoted = serde_json::to_string(self.written)?;
         Ok(match self.hex() {
@@ -71,14 +71,14 @@ impl<'a> Key<'a> {
         })
     }
 
-    /// The schema id of a key that is given as bytes, if the bytes look like the registry's format.
+    /// The schema id in a key that is given as hex or Base64, if its bytes look like the Schema Registry wire format.
     fn schema_id(&self) -> Option<u32> {
         let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
         schema_id(&self.bytes).filter(|_| is_raw)
     }
 }
 
-/// The largest key from standard input, in bytes. It is as large as Kafka's largest request by default.
+/// The maximum size of a key from standard input. This equals Kafka's default maximum request size.
 const MAX_BYTES: u64 = 1 << 20;
 
 pub(crate) fn hash(args: &Args) -> Result<(), Failure> {
@@ -129,7 +129,7 @@ fn each_line(mut use_key: impl FnMut(u64, &str) -> Result<(), Failure>) -> Resul
     Ok(())
 }
 
-/// Writes the result for each key at once, because standard input may be endless.
+/// A writer that streams the result for each key, because standard input may be endless.
 struct Output<'a> {
     out: BufWriter<io::StdoutLock<'static>>,
     args: &'a Args,

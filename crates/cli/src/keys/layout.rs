@@ -1,4 +1,5 @@
-//! The layout of the file: from the arguments, and otherwise from the start of the file.
+//! Determines the layout of a key file from the command-line arguments, and detects the rest from the start of the
+//! file.
 
 use partitura_keys::{
     DecimalMark, Doubt, Field, Format, Guess, KeyEncoding, Layout, Pattern, detect, detect_as, detect_with_header,
@@ -97,8 +98,8 @@ fn decimal_mark(text: &str) -> Result<DecimalMark, String> {
 }
 
 impl Choice {
-    /// Returns the layout of a file with this start, and the remaining doubt. An error message continues a sentence
-    /// that begins with the file's name.
+    /// Returns the layout of a file that begins with the bytes `start`, and any ambiguity that the arguments leave
+    /// open. An error message is meant to follow the file's name.
     pub(super) fn layout(&self, start: &[u8]) -> Result<(Layout, Option<Doubt>), String> {
         let guess = match (&self.format, self.header) {
             (None, None) => detect(start),
@@ -132,7 +133,7 @@ impl Choice {
         };
         let mut layout = guess.layout;
         self.write_over(&mut layout);
-        // The arguments may have answered the question, so that no doubt remains.
+        // The arguments may have resolved the ambiguity.
         let doubt = guess.doubt.filter(|doubt| {
             let mut other = doubt.layout.clone();
             self.write_over(&mut other);
@@ -147,11 +148,11 @@ impl Choice {
         Ok((layout, doubt))
     }
 
-    /// Applies the arguments about how fields are written.
+    /// Overrides `layout` with the options `--as`, `--null`, `--quotes` and `--decimal`.
     fn write_over(&self, layout: &mut Layout) {
         if let Some(encoding) = self.encoding {
             layout.key_form.encoding = encoding;
-            // Only text has quotes of its own.
+            // Quotes can be part of a key only if the key is plain text.
             layout.key_form.without_quotes |= encoding != KeyEncoding::Text;
         }
         if let Some(null) = &self.null {

@@ -1,4 +1,4 @@
-//! `partitura keys`: the effects of the keys in a file.
+//! `partitura keys`: analyses a file of record keys for partition skew and hot keys.
 
 mod layout;
 mod reading;
@@ -94,7 +94,7 @@ struct Partitions {
     then: Option<u32>,
 }
 
-/// The number of partitions if neither the arguments nor the file tell it.
+/// The default partition count, used if neither the arguments nor the file give one.
 const USUAL_PARTITIONS: u32 = 6;
 
 fn partitions(text: &str) -> Result<Partitions, String> {

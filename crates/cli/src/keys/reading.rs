@@ -1,4 +1,4 @@
-//! The layout with which the file was read, and the doubt about it.
+//! The part of the report that says how the key file was parsed, and what was assumed if its layout was ambiguous.
 
 use super::layout::arguments;
 use partitura_keys::{Charset, Doubt, Field, Format, Layout};
@@ -49,7 +49,7 @@ impl Reading {
 
     pub(super) fn text(&self) -> String {
         let header = if self.has_header { " with a header" } else { "" };
-        // A pattern shows the place of each field.
+        // A pattern already shows the position of each field.
         if let Some(pattern) = &self.pattern {
             return format!("read as {pattern}{header}\n") + &self.doubt();
         }
@@ -70,7 +70,8 @@ impl Reading {
         text + &self.doubt()
     }
 
-    /// Describes the doubt, with the arguments for the alternative.
+    /// Describes what was assumed about an ambiguous layout, and the arguments that select the alternative. Empty if
+    /// the layout is not ambiguous.
     fn doubt(&self) -> String {
         let (Some(assumed), Some(alternative)) = (&self.assumed, &self.alternative) else {
             return String::new();

@@ -14,19 +14,19 @@ use partitura_format::time_exact;
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;
 const LISTED: usize = 20;
-/// A shorter outage is not marked. Each change of a leader takes some milliseconds, and producers simply retry.
+/// The shortest outage that is highlighted. Every leader change takes some milliseconds, and producers simply retry.
 const NOTICED_US: Micros = 100_000;
-/// A shorter wait of a record or of `send()` is not marked. A cluster and a group need some seconds to start.
+/// The shortest wait of a record or of `send()` that is highlighted. A cluster and a group need some seconds to start.
 const LONG_WAIT_US: Micros = 10_000_000;
 
 /// A line of the main results: a name, a number or a time, and details.
 pub(super) struct Answer {
     name: String,
     value: String,
-    /// Whether the result is normal, so that its line is dim.
+    /// Whether the result is normal, so that its line is dimmed instead of highlighted.
     is_quiet: bool,
     about: String,
-    /// Further lines, one for each item.
+    /// Detail lines that are printed below the result, one for each item.
     each: Vec<String>,
 }
 
@@ -42,7 +42,7 @@ impl Answer {
         }
     }
 
-    /// A time that is marked from `noticed_us` on.
+    /// Creates a line for a duration, which is highlighted if it is at least `noticed_us`.
     fn time(name: &str, (time_us, noticed_us): (Micros, Micros), about: String) -> Self {
         Self {
             name: name.to_owned(),
@@ -153,7 +153,8 @@ fn failed_commits(failed: &FailedCommits, of_group: &str) -> Answer {
     Answer::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
 }
 
-/// What a group has left waiting. `of_group` ends each name.
+/// Returns the lines for a group's longest wait, time with an unowned partition, rebalances and growing lag. `of_group`
+/// is appended to the name of each line.
 fn waits(waits: &Waits, of_group: &str) -> [Answer; 4] {
     let name = |what: &str| format!("{what}{of_group}");
     let still_waits = waits
@@ -215,7 +216,8 @@ fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
     .flatten()
 }
 
-/// Processes that have ended, and records that were dropped or deleted. Each gets a line only if it has occurred.
+/// Returns lines for processes that a fatal error has stopped, and for records that were dropped or deleted. Results
+/// with a count of 0 get no line.
 fn gone(outcome: &Outcome) -> impl Iterator<Item = Answer> {
     let errors = &outcome.fatal_errors;
     let times = errors.iter().map(|ended| ended.times).sum();
@@ -286,7 +288,8 @@ fn ended_process(ended: &EndedProcess) -> String {
     )
 }
 
-/// The results that get a line only if they have occurred.
+/// Returns lines for rare results, such as blocked partitions or actions without effect. Results that did not occur get
+/// no line.
 fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
     let actions = &outcome.actions_without_effect;
     let without_effect = Answer::if_any("without effect", actions.len() as u64, "action", "").map(|answer| Answer {

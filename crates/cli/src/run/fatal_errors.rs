@@ -1,23 +1,23 @@
-//! The processes that an error has ended, in words.
+//! Describes the processes that a fatal error has stopped, for the summary of a run.
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{FatalError, FatalErrors, Region};
 use serde::Serialize;
 
-/// A process that one kind of error has ended.
+/// A process that a fatal error has stopped, with one entry for each kind of error.
 #[derive(Debug, Serialize)]
 pub(super) struct EndedProcess {
     /// The name of the process in actions: `b1`, `c2`, `connect`.
     pub(super) process: String,
-    /// Only in a run with two regions.
+    /// The region of the process. `None` unless the run has two regions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) region: Option<&'static str>,
     /// The time of the first such error.
     pub(super) at_us: Micros,
     pub(super) reason: String,
     pub(super) times: u64,
-    /// Whether the process runs at the end.
+    /// Whether the process is running at the end of the run.
     pub(super) is_running: bool,
 }
 

@@ -61,7 +61,7 @@ pub(crate) struct Args {
     json: bool,
 }
 
-/// The longest run, in virtual time: a day. A longer one is probably a typing mistake.
+/// The maximum length of a run in virtual time: one day. A larger value is probably a typo.
 const LONGEST_US: Micros = 86_400_000_000;
 
 fn parse_until(text: &str) -> Result<Micros, String> {
@@ -98,7 +98,8 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     anstream::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)
 }
 
-/// Plays a run with the changes of the command line.
+/// Applies `--seed`, `--set` and `--do` to the run, plays it, and returns its summary. Writes the events to the file
+/// `trace`, if given.
 fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -> Result<Summary, Failure> {
     let scenario = &mut run.scenario;
     if let Some(seed) = args.seed {
@@ -129,7 +130,7 @@ fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -
     Ok(summary)
 }
 
-/// Changes the settings. An error lists all mistakes in the changes.
+/// Applies the `--set` arguments to the scenario. The error lists every invalid one.
 fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Failure> {
     let read = |change: &String| {
         let bad = |message: String| format!("--set {change}: {message}");
@@ -155,8 +156,8 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
     all(wrong.map(|problem| Err(problem.message))).map(|_: Vec<()>| ())
 }
 
-/// Adds the actions. An error lists all mistakes in them. At the same time, an action of the file comes before an
-/// action of the command line.
+/// Adds the `--do` actions to the scenario. The error lists every invalid one. If two actions have the same time, the
+/// file's action runs first.
 fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failure> {
     let read = |action: &String| {
         let bad = |message: String| format!("--do {action}: {message}");
@@ -195,7 +196,7 @@ fn all<T>(read: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, Failu
 
 /// Plays the scenario, and writes each event to the file before the trace drops the event.
 fn play_into(playing: &mut Playing, until: Micros, path: &Path) -> Result<(), Failure> {
-    // This number of inputs never causes more events than the trace keeps.
+    // The number of inputs to handle between two writes. So few inputs never cause more events than the trace retains.
     const AT_A_TIME: u32 = 100;
     let name = path.display().to_string();
     let cannot = |error: io::Error| Failure::writing(&name, error);

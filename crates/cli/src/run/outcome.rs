@@ -11,10 +11,11 @@ use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
 use partitura_engine::trace::OutcomeCounts;
 use serde::Serialize;
 
-/// The results, in the order of the output. `docs/reference/run.md` explains each of them.
+/// The main results for one topic of a run, in the order of the output. `docs/reference/run.md` explains each of them.
 #[derive(Debug, Serialize)]
 pub(super) struct Outcome {
-    /// Here the refused records include those that `send()` itself has refused.
+    /// The number of records with each delivery outcome. The refused records include those that `send()` itself has
+    /// refused.
     #[serde(flatten)]
     pub(super) outcomes: OutcomeCounts,
     pub(super) refused_because: Vec<Refused>,
@@ -22,48 +23,53 @@ pub(super) struct Outcome {
     pub(super) lost_in_retry: u64,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
-    /// For the topic that MirrorMaker copies, and for the copy of the other region's.
+    /// The results of mirroring. `None` unless MirrorMaker mirrors this topic, or it is the remote topic of the other
+    /// region's topic.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) regions: Option<Regions>,
     pub(super) longest_unwritable: Option<Unwritable>,
     pub(super) slowest_acknowledgement: Option<Slowest>,
-    /// The first thousand requests.
+    /// The refused admin requests, up to the first thousand.
     pub(super) refused_requests: Vec<Request>,
-    /// Skipped here, because the JSON has it in `observables` under the name `refused_requests`.
+    /// The total number of refused admin requests. Not serialized, because the JSON has it in `observables` as
+    /// `refused_requests`.
     #[serde(skip)]
     pub(super) all_refused_requests: u64,
     pub(super) actions_without_effect: Vec<Action>,
     /// Records that never reached `send()`, because the queue in front of it was full.
     pub(super) dropped_before_send: u64,
-    /// How long the applications of producers have waited in `send()`, or for its answer.
+    /// How long the producer applications were blocked in `send()` or waiting for its result.
     pub(super) send_blocked_us: Micros,
     /// Records that share groups have rejected, or that were delivered too often.
     pub(super) given_up_by_share_groups: u64,
     /// Records that applications have skipped, because they could not process them.
     pub(super) skipped: u64,
-    /// Records that block their partition at the end, because their copy cannot be written.
+    /// Failed records that block their partition at the end of the run, because their retry record or dead letter
+    /// cannot be written.
     pub(super) blocked_by_copy: Vec<BlockedByRetryWrite>,
-    /// The calls that threw, in all topics. They are listed with the first topic.
+    /// The producer calls that threw an exception, in all topics. Empty except for the first topic of the run.
     pub(super) calls_that_threw: Vec<Threw>,
-    /// The processes that a fatal error has ended, in all topics and regions. They are listed with the first topic.
+    /// The processes that a fatal error has stopped, in all topics and regions. Empty except for the first topic of the
+    /// run.
     pub(super) fatal_errors: Vec<EndedProcess>,
     /// Deleted records that the groups have not reached yet.
     pub(super) deleted_unread: u64,
-    /// The sums of the stream applications whose first topic this is.
+    /// The number of records that were dropped because their window had closed. This field and the next two are sums
+    /// over the stream applications whose first topic is this one.
     pub(super) late_records: u64,
     pub(super) incomplete_records: u64,
     pub(super) unjoined: u64,
-    /// Rows of the service's database without an event in this topic.
+    /// The number of rows in the service's database that have no event in this topic.
     pub(super) missing_events: u64,
     pub(super) topic_deleted: bool,
     pub(super) record_limit_reached: bool,
     pub(super) groups: Vec<Group>,
 }
 
-/// What became of a topic's records in two regions.
+/// The results of mirroring a topic's records from one region to the other.
 #[derive(Debug, Serialize)]
 pub(super) struct Regions {
-    /// `east` or `west`.
+    /// The region in which the records were produced: `east` or `west`.
     pub(super) written_in: &'static str,
     pub(super) processed_in_both: u64,
     pub(super) not_mirrored: u64,
@@ -73,7 +79,7 @@ pub(super) struct Regions {
     pub(super) mirrored_twice: u64,
 }
 
-/// The refused records with the same reason.
+/// The number of records that were refused for one reason.
 #[derive(Debug, Serialize)]
 pub(super) struct Refused {
     /// A Kafka error code, or the setting that made `send()` fail: `max.block.ms`, `max.request.size` or
@@ -84,13 +90,13 @@ pub(super) struct Refused {
     pub(super) records: u64,
 }
 
-/// A record whose copy for a retry topic or the dead-letter topic cannot be written.
+/// A failed record that blocks its partition, because it cannot be written to a retry topic or the dead-letter topic.
 #[derive(Debug, Serialize)]
 pub(super) struct BlockedByRetryWrite {
-    /// With its topic: `orders-0`.
+    /// The name of the blocked partition, such as `orders-0`.
     pub(super) partition: String,
     pub(super) offset: u64,
-    /// The topic that should get the copy.
+    /// The retry topic or dead-letter topic to which the write fails.
     pub(super) to: String,
     pub(super) error: &'static str,
 }
@@ -110,7 +116,7 @@ impl BlockedByRetryWrite {
     }
 }
 
-/// The calls of a producer's method that threw the same exception.
+/// How often a method of the producer threw one kind of exception.
 #[derive(Debug, Serialize)]
 pub(super) struct Threw {
     pub(super) call: &'static str,
@@ -124,7 +130,7 @@ pub(super) struct Unwritable {
     pub(super) partition: u16,
     pub(super) lasted_us: Micros,
     pub(super) from_us: Micros,
-    /// `None` if the period has not ended.
+    /// The end of the outage. `None` if the partition is still unwritable.
     pub(super) until_us: Option<Micros>,
 }
 
@@ -136,7 +142,7 @@ pub(super) struct Slowest {
     pub(super) sent_us: Micros,
 }
 
-/// A refused request of an administrator.
+/// An admin request that the cluster refused.
 #[derive(Debug, Serialize)]
 pub(super) struct Request {
     pub(super) at_us: Micros,
@@ -147,7 +153,7 @@ pub(super) struct Request {
     pub(super) reason: &'static str,
 }
 
-/// An action without effect.
+/// An action of the scenario or the user that had no effect, with the reason.
 #[derive(Debug, Serialize)]
 pub(super) struct Action {
     pub(super) at_us: Micros,
@@ -155,21 +161,23 @@ pub(super) struct Action {
     pub(super) reason: &'static str,
 }
 
-/// The results of a group.
+/// The results of one consumer group or share group in a run.
 #[derive(Debug, Serialize)]
 pub(super) struct Group {
     pub(super) group: String,
-    /// `consumer` or `share`.
+    /// The type of the group: `consumer` or `share`.
     pub(super) kind: &'static str,
     pub(super) processed: u64,
     pub(super) processed_again: u64,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
-    /// `None` for a share group, and for a group that has never had a consumer.
+    /// The group's waiting times, rebalances and growing lag. `None` for a share group, and for a group that has never
+    /// had a consumer.
     pub(super) waits: Option<Waits>,
-    /// `None` for a group of real clients.
+    /// The topic's records, counted by their state for this group: processed, waiting, lost and so on. `None` for a
+    /// group of real clients.
     pub(super) balance: Option<Balance>,
-    /// `None` if no commit has failed.
+    /// The group's failed offset commits. `None` if there were none.
     pub(super) failed_commits: Option<FailedCommits>,
     pub(super) partitions: Vec<GroupPartition>,
 }
@@ -217,7 +225,7 @@ impl Outcome {
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
         let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
-        // Of two periods of the same length, the first one counts.
+        // If two outages are equally long, the first one is kept.
         let longest = outages.reduce(|longest, next| {
             if next.lasted_us > longest.lasted_us {
                 next
@@ -237,7 +245,7 @@ impl Outcome {
             |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
         let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
         let thrown = world.trace().counters().thrown.iter().filter(|_| is_first);
-        // An application counts for all of its topics together.
+        // A stream application has one set of counters for all its topics, so it is counted only under its first topic.
         let streams = || {
             world
                 .groups()
@@ -305,7 +313,8 @@ impl Outcome {
     }
 }
 
-/// The topic under which a command is listed: its own, that of its group, or else the first.
+/// Returns the topic under which the report lists a command: the topic that it names, else its group's topic, else the
+/// first topic.
 fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
     let (name, action) = command.split();
     let named = |scope| name.filter(|_| action.fact().scope() == scope).map(str::to_owned);

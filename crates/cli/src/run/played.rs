@@ -1,4 +1,4 @@
-//! What `run` plays: a scenario file, or the runs of a link.
+//! Loads and plays the input of `partitura run`: a scenario file, or the runs of a link.
 
 use crate::end::Failure;
 use crate::input::{fragment_of, read_link, read_scenario};
@@ -8,15 +8,15 @@ use partitura_lesson::Scenario;
 use partitura_run::link::Link;
 use std::path::Path;
 
-/// A scenario, and what a person did in it.
+/// A scenario, and the actions that a user took while it played.
 pub(super) struct Run {
     pub(super) scenario: Scenario,
-    /// By time.
+    /// The user's actions, sorted by time.
     pub(super) actions: Vec<(Micros, Command)>,
 }
 
-/// Reads a link or a file. A link has two runs if it compares them. A damaged link is refused with all its problems,
-/// because the answers would be those of another run.
+/// Loads the runs of a link or a scenario file. A link that compares two runs yields both. A damaged link is an error
+/// that lists all its problems, because its results would describe a different run.
 pub(super) fn read(source: &Path) -> Result<(Vec<Run>, Option<Link>), Failure> {
     let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) else {
         let scenario = read_scenario(source)?;
@@ -50,7 +50,7 @@ pub(super) fn read(source: &Path) -> Result<(Vec<Run>, Option<Link>), Failure> {
     Ok((runs, Some(link)))
 }
 
-/// A run on its way.
+/// A run in progress: the simulated world, and the actions that are still to come.
 #[derive(Clone)]
 pub(super) struct Playing<'r> {
     pub(super) world: World,
@@ -65,8 +65,8 @@ impl<'r> Playing<'r> {
         }
     }
 
-    /// Handles at most that many inputs and one action. Returns whether the run is at `until`. As on the page, an
-    /// action comes after everything else in its microsecond.
+    /// Handles at most `inputs` simulation inputs and one action. Returns whether the run has reached `until`. As on
+    /// the web page, an action runs after everything else in the same microsecond.
     pub(super) fn run_some(&mut self, until: Micros, inputs: u32) -> bool {
         let Some(((at, command), later)) = self.ahead.split_first().filter(|((at, _), _)| *at <= until) else {
             return self.world.run_some(until, inputs);

@@ -7,16 +7,17 @@ use serde::Serialize;
 /// A question with its right answer.
 #[derive(Debug, Serialize)]
 pub(super) struct Question {
-    /// From 1.
+    /// The number of the lesson step, from 1.
     pub(super) step: usize,
     pub(super) question: String,
-    /// `None` if the run was changed so that no choice is right.
+    /// The correct answer. `None` if the run was changed so that no choice is correct.
     pub(super) answer: Option<String>,
     /// The number of the right choice, from 1.
     pub(super) choice: Option<usize>,
 }
 
-/// Plays the clip of each step that asks.
+/// Returns the lesson's questions with their correct answers, found by playing the clip of each step that has a
+/// question.
 pub(super) fn of(run: &Run) -> Vec<Question> {
     let (mut playing, mut questions) = (Playing::new(run), Vec::new());
     for (number, step) in (1..).zip(&run.scenario.steps) {

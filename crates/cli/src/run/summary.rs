@@ -21,7 +21,7 @@ pub(super) struct Summary {
     /// Effects of the settings that are not obvious.
     pub(super) notes: Vec<String>,
     pub(super) events: u64,
-    /// In hexadecimal, because JavaScript would round such a large number.
+    /// The digest of the trace. A hexadecimal string, because JavaScript would round such a large number.
     pub(super) digest: String,
     #[serde(flatten)]
     pub(super) first: Topic,
@@ -32,12 +32,13 @@ pub(super) struct Summary {
     pub(super) task: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) questions: Option<Vec<Question>>,
-    /// The right run, if a link compares two.
+    /// The summary of the right-hand run, if a link compares two runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) right: Option<Box<Summary>>,
 }
 
-/// The summary of a topic and its first group. For the copy of west's topic, the sums are those of the topic in west.
+/// The summary of a topic and its first group. For the remote topic that mirrors a topic of the region west, the totals
+/// are those of the source topic.
 #[derive(Debug, Serialize)]
 pub(super) struct Topic {
     pub(super) topic: String,
@@ -53,7 +54,8 @@ pub(super) struct Topic {
     pub(super) out_of_order: u64,
     /// Records between the committed offsets and the high watermarks.
     pub(super) lag: u64,
-    /// This and `stored` are only for the text. The JSON has the measures with these names.
+    /// The number of records that applications have written to the topic. Like `stored`, it is not serialized, because
+    /// the JSON has a measure of the same name.
     #[serde(skip)]
     pub(super) written_by_applications: u64,
     #[serde(skip)]
@@ -132,7 +134,7 @@ impl Topic {
         });
         let mut partitions: Vec<Partition> = partitions.collect();
         if origin.writes().relayed > 0 {
-            // The measure `share` knows only the records of producers.
+            // The measure `share` counts only the records of producers, not those that applications write.
             let all: u64 = partitions.iter().map(|partition| partition.records).sum();
             for partition in &mut partitions {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);

@@ -1,4 +1,4 @@
-//! The summary of a run, as text: sums, partitions, and the main results.
+//! The summary of a run, as text: totals, partitions, and the main results.
 
 use super::answers::{answers, listed};
 use super::summary::{Summary, Topic};
@@ -39,7 +39,8 @@ pub(super) fn of(summary: &Summary) -> String {
     text
 }
 
-/// Anybody can write a link, and a terminal obeys control characters.
+/// Replaces control characters with spaces. The text may come from an untrusted link, and a terminal would interpret
+/// them.
 fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
@@ -114,7 +115,8 @@ fn sums(summary: &Topic) -> String {
         )
 }
 
-/// Says in a line for each group what has become of the records. Classes without a record are left out.
+/// Returns a line for each group that counts its records by state: processed, waiting, lost and so on. States without
+/// records are left out.
 fn balances(summary: &Topic) -> String {
     let mut text = String::new();
     for group in &summary.outcome.groups {

@@ -1,4 +1,5 @@
-//! What a group has left waiting, as data. `docs/reference/run.md` explains each field.
+//! The waiting times, rebalances and growing lag of a group, for the JSON report. `docs/reference/run.md` explains each
+//! field.
 
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Drain, GroupWaits};
@@ -12,7 +13,7 @@ pub(super) struct Waits {
     pub(super) unowned_us: Micros,
     pub(super) unowned_partition: Option<u16>,
     pub(super) rebalances: u64,
-    /// The fastest growth first.
+    /// The partitions whose lag grows, the fastest first.
     pub(super) growing: Vec<GrowingLag>,
 }
 

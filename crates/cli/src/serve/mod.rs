@@ -1,4 +1,4 @@
-//! `partitura serve`: real clients on the simulated cluster.
+//! `partitura serve`: lets real Kafka clients connect to the simulated cluster.
 
 mod text;
 
@@ -113,7 +113,8 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         command: args.command.clone(),
     };
     let on_ready = |ready: &Ready| {
-        // An old verdict must not pass for that of this run. A device cannot be cut, and needs no cut.
+        // Truncate the file, so that an old verdict is not mistaken for this run's. Truncation fails on a device, which
+        // does not need it.
         _ = verdict_file.as_ref().map(|file| file.set_len(0));
         greet(ready);
     };
@@ -166,7 +167,7 @@ fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure
     Ok((text, settings))
 }
 
-/// No message quotes what is given, because that has a password.
+/// Parses the `--user` arguments. Errors never quote an argument, because it contains a password.
 fn users(given: &[String]) -> Result<Users, String> {
     let mut users = Users::default();
     for one in given {
@@ -185,7 +186,8 @@ fn greet(ready: &Ready) {
     );
 }
 
-/// Opens a file for output. It keeps its content until the server has started.
+/// Opens and locks an output file without truncating it, so that its content survives until the server has started.
+/// Fails if another server holds the lock.
 fn create(path: &Path) -> Result<File, Failure> {
     let bad = |why: String| Failure::BadInput(format!("{}: {why}", path.display()));
     let mut options = File::options();
@@ -213,7 +215,7 @@ fn print(verdict: &ServeVerdict, as_json: bool) -> Result<(), Failure> {
     writeln!(io::stdout(), "{text}").map_err(Failure::stdout)
 }
 
-/// Whether the file begins like a journal.
+/// Whether the file begins with the magic bytes of a journal of `partitura serve`.
 pub(crate) fn is_journal(path: &Path) -> bool {
     let mut start = vec![0; JournalHeader::MAGIC.len()];
     path.is_file()

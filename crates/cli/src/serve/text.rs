@@ -1,4 +1,4 @@
-//! The verdict of a server, for a person.
+//! Formats the verdict of `partitura serve` as text: acknowledged, lost and duplicated records, and the clients.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
 use partitura_engine::trace::{DeliveryOutcome, Repeat};
@@ -7,7 +7,7 @@ use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
 use std::fmt::Display;
 
-/// The most records that are named in a line of their own.
+/// The maximum number of lost or duplicated records that are listed individually.
 const NAMED: usize = 5;
 
 pub(super) fn of(verdict: &ServeVerdict) -> String {

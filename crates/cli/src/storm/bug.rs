@@ -1,4 +1,4 @@
-//! The names of the bugs that can be built in, to test the invariants.
+//! The command-line names of the bugs that can be injected to test the invariants.
 
 use partitura_engine::node::Bug;
 

@@ -5,7 +5,7 @@ use partitura_check::{Coverage, Waiver};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// The checks of all storms, by invariant.
+/// How often each invariant applied and was waived, summed over all storms.
 #[derive(Debug, Default)]
 pub(super) struct CoverageSum(BTreeMap<&'static str, Row>);
 
@@ -13,9 +13,9 @@ pub(super) struct CoverageSum(BTreeMap<&'static str, Row>);
 struct Row {
     applied: u64,
     waived: BTreeMap<Waiver, u64>,
-    /// The storms in which the invariant applied at least once.
+    /// The number of storms in which the invariant applied at least once.
     storms_applied: u64,
-    /// The storms in which it was waived at least once.
+    /// The number of storms in which the invariant was waived at least once.
     storms_waived: u64,
 }
 
@@ -33,7 +33,7 @@ impl CoverageSum {
         }
     }
 
-    /// One row for each invariant, and then the reasons of its waivers, the most frequent first.
+    /// Formats a table with a row for each invariant, followed by the reasons for its waivers, the most frequent first.
     pub(super) fn render(&self) -> String {
         let cells = |(name, row): (&&str, &Row)| {
             let numbers = [

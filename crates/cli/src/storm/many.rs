@@ -68,7 +68,7 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
     thread::scope(|scope| {
         let players: Vec<_> = (0..threads).map(|_| scope.spawn(play)).collect();
         let mut told = began;
-        // A player also ends if it panics while it draws a storm.
+        // A worker thread also finishes if it panics while it generates a storm.
         while !players.iter().all(thread::ScopedJoinHandle::is_finished) {
             thread::sleep(Duration::from_millis(50));
             if told.elapsed() >= TELL_EVERY {

@@ -1,4 +1,4 @@
-//! Plays a single storm, describes it, and can make it smaller.
+//! Plays a single storm, describes it, and can shrink it if it fails.
 
 use super::bug;
 use super::coverage::CoverageSum;
@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::path::Path;
 
-/// The largest number of attempts to make a storm smaller.
+/// The maximum number of attempts to shrink a failing storm.
 const TRIES: u32 = 600;
 
 pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Option<&Path>) -> Result<(), Failure> {

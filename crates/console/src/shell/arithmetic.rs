@@ -1,8 +1,9 @@
-//! `$((…))` and `{1..10}`.
+//! Arithmetic expansion (`$((…))`) and brace expansion (`{1..10}`).
 
 use super::{Files, MAX_NUMBERS};
 
-/// The value of whole numbers and variables with `+ - * / %` between them. `None` for anything else.
+/// Evaluates an expression of integers, variables and `+ - * / %`. Returns `None` for any other syntax, an overflow or
+/// a division by zero.
 pub(super) fn evaluate(text: &str, variables: &Files) -> Option<i64> {
     let mut operators = text.chars().filter(|next| "+-*/%".contains(*next));
     let mut numbers = text.split(['+', '-', '*', '/', '%']).map(|word| {
@@ -26,7 +27,8 @@ pub(super) fn evaluate(text: &str, variables: &Files) -> Option<i64> {
     sum.checked_add(product)
 }
 
-/// The numbers of a word such as `{1..10}`, or else the word. They end one after the most that a loop takes.
+/// Expands a range such as `{1..10}`, and returns any other word unchanged. Stops at `MAX_NUMBERS + 1` numbers, one
+/// more than a loop accepts.
 pub(super) fn expand_range(word: String) -> Vec<String> {
     let bounds = word.strip_prefix('{').and_then(|rest| {
         let (first, last) = rest.strip_suffix('}')?.split_once("..")?;

@@ -8,7 +8,7 @@ use regex_lite::Regex;
 use std::cmp::Ordering;
 use std::sync::LazyLock;
 
-/// A text in quotes, a column, a number or a name.
+/// A regular expression for one term of awk: a string literal, a column such as `$1`, a number or a name.
 const TERM: &str = r#""[^"]*"|\$NF|\$\d+|-?\d+|[A-Za-z_]+"#;
 
 static PROGRAM: LazyLock<Regex> = LazyLock::new(|| {
@@ -55,7 +55,7 @@ impl Row<'_> {
         TERMS.find_iter(terms).map(|term| self.value(term.as_str())).collect()
     }
 
-    /// Two numbers are compared as numbers, and all else as text.
+    /// Evaluates a comparison such as `$6 > 0`. Compares numerically if both sides are numbers, and otherwise as text.
     fn holds(&self, comparison: &str) -> Outcome<bool> {
         let parts = COMPARISON.captures(comparison).ok_or_else(refusal)?;
         let (left, right) = (self.value(&parts[1])?, self.value(&parts[3])?);

@@ -1,4 +1,4 @@
-//! The commands that are not Kafka's.
+//! The shell's built-in commands, as opposed to Kafka's tools.
 
 use super::{MAX_BYTES, MAX_NUMBERS, awk, condition, filters, folders};
 use crate::call::Call;
@@ -10,7 +10,7 @@ use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::setup::parse_action_for;
 
-/// The built-in commands' names, for Tab.
+/// The names of the built-in commands, separated by spaces, for tab completion.
 pub(crate) const BUILTINS: &str = "act awk cat cd cut date docker echo export grep head help kubectl link ls printf \
     pwd \
     sed seq sleep sort tail tee timeout tr uniq watch wc xargs";
@@ -170,7 +170,7 @@ fn echo(call: &mut Call) -> Outcome {
     Ok(())
 }
 
-/// Puts the values in the places of `%s` and `%d`. The format is repeated until all are used.
+/// Substitutes the values for `%s` and `%d`, as `printf` does. The format is repeated until all values are used.
 fn formatted(format: &str, values: &[String]) -> String {
     let format = format.replace("%d", "%s");
     let parts: Vec<&str> = format.split("%s").collect();
@@ -230,7 +230,8 @@ impl Job for AwaitExit {
     }
 }
 
-/// `await-exit ID SECONDS` waits for the end of a broker's process, and fails after that time. `docker stop` uses it.
+/// Runs `await-exit ID SECONDS`, which waits for a broker's process to exit and fails on timeout. `docker stop` uses
+/// it.
 fn await_exit(call: &mut Call) -> Outcome {
     let number = |index: usize| call.words.get(index)?.parse::<u32>().ok();
     let mut brokers = (1..=call.world().setup().brokers).map(BrokerId);

@@ -1,4 +1,4 @@
-//! `[ … ]`: one test of a text, a number or a file.
+//! The shell's `[ … ]` command: a single test of a string, a number or a file.
 
 use super::find_file;
 use crate::call::Call;
@@ -9,7 +9,7 @@ pub(super) fn test(call: &mut Call) -> Outcome {
     let words: Vec<&str> = call.words.iter().map(String::as_str).collect();
     let result = match &words[..] {
         ["[", "!", inner @ .., "]"] | ["[[", "!", inner @ .., "]]"] => holds(call, inner).map(|holds| !holds),
-        // There, the right side of a comparison is a pattern.
+        // In `[[ … ]]`, the right side of a comparison is a glob pattern, which is not supported.
         ["[[", _, _, pattern, "]]"] if pattern.contains(['*', '?', '[']) => None,
         ["[", inner @ .., "]"] | ["[[", inner @ .., "]]"] => holds(call, inner),
         _ => None,

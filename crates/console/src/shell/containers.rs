@@ -1,4 +1,4 @@
-//! `docker`, `kubectl` and their kin. A container is a broker, or a place from which the tools reach the brokers.
+//! Emulates `docker`, `kubectl` and similar commands. A container is either a broker or a host on which the tools run.
 
 use super::Program;
 use super::launch::{Launch, bare, is_among, is_command};
@@ -23,7 +23,7 @@ pub(super) fn is_container_tool(name: &str) -> bool {
     is_kubernetes(name) || is_among(name, "docker docker-compose podman podman-compose nerdctl")
 }
 
-/// The words from the first one that is no option and no option's value. `with_value` has the short options with one.
+/// Skips the leading options and their values. `with_value` lists the letters of the short options that take a value.
 fn skip_options<'w>(mut words: &'w [String], with_value: &str) -> &'w [String] {
     while let [option, rest @ ..] = words
         && option.starts_with('-')
@@ -95,12 +95,12 @@ pub(super) fn launch(tool: &str, all: &[String], names: &BrokerNames, world: &Wo
     }
 }
 
-/// `exec` and `run`.
+/// Finds the container and the command to run in it, for `exec` and `run`.
 fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
     let Some((name, after)) = skip_options(rest, "euwvphlmcnf").split_first() else {
         return Launch::Note(format!("Write {tool} {verb} NAME COMMAND."), 1);
     };
-    // The name of a pod counts from 0, as its address in the cluster does.
+    // Pod names are numbered from 0, like their addresses in the cluster.
     let container = match (verb, is_kubernetes(tool)) {
         ("run", _) => String::new(),
         (_, true) => format!("{}.svc", bare(name)),
@@ -126,7 +126,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         .position(|word| word == "--")
         .filter(|_| is_kubernetes(tool))
     {
-        // Before the `--`, an old `kubectl` took a part of the command.
+        // Old versions of `kubectl` accepted a part of the command before the `--`.
         let tool = rest[..dashes]
             .last()
             .filter(|word| *word != name && bare(word).starts_with("kafka-") && is_command(word));
@@ -135,7 +135,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         // `$(docker ps -q)` may have given several names.
         after[first..].to_vec()
     } else if is_command(image) && image != "kafka" {
-        // The image runs its tool, or a variable with the container's name is empty.
+        // Either the image runs its own tool, or the container's name came from an empty variable.
         [&[image.to_owned()], after].concat()
     } else {
         skip_options(after, "nc").to_vec()
@@ -144,7 +144,7 @@ fn inside(tool: &str, verb: &str, rest: &[String]) -> Launch {
         None if verb == "rsh" => Launch::Inside(container, vec!["sh".to_owned()]),
         None => Launch::Note(RUNS_ALREADY.to_owned(), 0),
         Some(first) if verb == "run" && is_among(first, "sleep tail") => Launch::Note(RUNS_ALREADY.to_owned(), 0),
-        // The image of `kubectl run` is kcat's.
+        // `kubectl run` was given a kcat image, so these options are for kcat.
         Some(first)
             if first.starts_with('-')
                 && rest
@@ -188,7 +188,7 @@ fn grace_seconds(words: &[String], are_pods: bool) -> u16 {
     given.unwrap_or(if are_pods { 30 } else { 10 })
 }
 
-/// Does to the brokers what the verb does to their containers.
+/// Translates a container command such as `stop`, `kill` or `restart` into actions on the named brokers.
 fn processes(verb: &str, mut rest: &[String], are_pods: bool, names: &BrokerNames, world: &World) -> Launch {
     let (mut lines, mut shown, mut named) = (Vec::new(), Vec::new(), Vec::new());
     let grace = grace_seconds(rest, are_pods);

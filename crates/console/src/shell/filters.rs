@@ -5,7 +5,7 @@ use crate::thrown::{Outcome, Stop};
 use partitura_format::joined;
 use regex_lite::Regex;
 
-/// The text of these files, or else standard input.
+/// Returns the concatenated contents of `files`, or standard input if none are named. Fails if a file does not exist.
 pub(super) fn text(call: &Call, files: &[&String]) -> Outcome<String> {
     if files.is_empty() {
         return Ok(call.input.unwrap_or_default().to_owned());
@@ -31,14 +31,15 @@ pub(super) fn regex(pattern: &str) -> Outcome<Regex> {
     Regex::new(pattern).map_err(|error| Stop::Ours(format!("The pattern cannot be read: {error}.")))
 }
 
-/// The words of a filter, read as `getopt` reads them.
+/// The arguments of a filter such as `grep`, parsed as `getopt` does.
 pub(crate) struct Flags<'w> {
     given: Vec<(char, &'w str)>,
     pub(crate) rest: Vec<&'w String>,
 }
 
 impl<'w> Flags<'w> {
-    /// `known` has the letters, each with a `:` after it if it takes a value. `-5` is `-n 5`.
+    /// Parses the arguments. `known` lists the option letters, each followed by `:` if it takes a value. `-5` is short
+    /// for `-n 5`.
     pub(crate) fn parse(words: &'w [String], known: &str) -> Outcome<Self> {
         let (mut given, mut rest, mut next) = (Vec::new(), Vec::new(), words[1..].iter());
         while let Some(word) = next.next() {
@@ -99,7 +100,8 @@ fn print<T: AsRef<str>>(call: &Call, lines: impl IntoIterator<Item = T>) {
     lines.into_iter().for_each(|line| call.out(line.as_ref()));
 }
 
-/// Turns a basic pattern of POSIX into an extended one: there, `\|` has a meaning and `|` has none.
+/// Converts a POSIX basic regular expression to an extended one. In the basic syntax, `\|` is an operator and `|` is a
+/// literal.
 fn extended(basic: &str) -> String {
     let (mut pattern, mut characters) = (String::new(), basic.chars().peekable());
     let is_swapped = |next: &char| "|(){}+?".contains(*next);
@@ -184,7 +186,7 @@ pub(super) fn wc(call: &mut Call) -> Outcome {
 pub(super) fn sort(call: &mut Call) -> Outcome {
     let flags = Flags::parse(call.words, "unrk:t:")?;
     let text = text(call, &flags.rest)?;
-    // `-k3,3nr` has its own letters.
+    // A sort key can carry its own flags, as in `-k3,3nr`.
     let column = flags.value('k').unwrap_or("1");
     let has = |letter: char| flags.has(letter) || column.contains(letter);
     let mut bounds = column
@@ -315,7 +317,7 @@ pub(super) fn sed(call: &mut Call) -> Outcome {
     Ok(())
 }
 
-/// `less`, `column -t` and `jq .` only lay out a text.
+/// Passes the input through unchanged, for commands that only affect layout: `less`, `column -t` and `jq .`.
 pub(super) fn unchanged(call: &mut Call) -> Outcome {
     let mut rest: Vec<&String> = call.words[1..].iter().filter(|word| !word.starts_with('-')).collect();
     if call.words[0] == "jq" {

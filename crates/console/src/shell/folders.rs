@@ -1,4 +1,4 @@
-//! `ls` and `which`. The folders of Kafka are there, too: `bin`, and those with the brokers' data.
+//! `ls` and `which`. `ls` also shows Kafka's `bin` directory and the brokers' data directories.
 
 use super::find_file;
 use super::launch::{bare, is_command};

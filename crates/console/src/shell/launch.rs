@@ -1,4 +1,4 @@
-//! Finds what a command runs: it may stand behind `sudo`, `docker exec` or `bash -c`.
+//! Resolves the command to run, which may be wrapped in `sudo`, `docker exec` or `bash -c`.
 
 use super::containers::{self, is_container_tool};
 use super::pasted::mend_dashes;
@@ -8,30 +8,30 @@ use crate::tools;
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::sim::World;
 
-/// What to do for a command.
+/// How the shell should run a command, after removing one wrapper such as `sudo` or `docker exec`.
 #[derive(Debug)]
 pub(crate) enum Launch {
-    /// Run these words. The first is a name without its folder.
+    /// Run this command line. The first word is the command's name, without a directory.
     Command(Vec<String>),
-    /// Run further commands, after this line of our own, if there is one.
+    /// Print the hint, if there is one, and then run the program.
     Program(Program, Option<String>),
     /// Run these words in the container or on the host with that name.
     Inside(String, Vec<String>),
-    /// A shell that would wait for commands.
+    /// The command opens an interactive shell.
     Shell,
-    /// Only print this line of our own, and end with this status.
+    /// Print this hint, and exit with this status.
     Note(String, i32),
 }
 
 const SHELLS: &str = "bash sh zsh ash dash cmd powershell pwsh source .";
-/// Commands that run the command after their own options.
+/// Wrapper commands, which run the command that follows their own options.
 const PREFIXES: &str = "sudo env exec time nohup winpty wsl command call start stdbuf nice microk8s minikube k3s";
 
 pub(super) fn is_among(name: &str, names: &str) -> bool {
     names.split(' ').any(|known| known == name)
 }
 
-/// A command's name without its folder and its ending.
+/// Returns a command's name without its directory and its `.sh`, `.bat` or `.exe` extension.
 pub(crate) fn bare(word: &str) -> &str {
     let name = word.rsplit(['/', '\\']).next().unwrap_or(word);
     let ending = [".sh", ".bat", ".exe"]
@@ -56,13 +56,14 @@ pub(super) fn is_command(word: &str) -> bool {
         || advice(name).is_some()
 }
 
-/// Takes off one layer of a command. `words` is not empty.
+/// Decides how to run a command, removing at most one wrapper such as `sudo` or `docker exec`. `words` must not be
+/// empty.
 pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session, world: &World) -> Launch {
     let name = bare(&words[0]).to_owned();
     let mut words = if is_among(&name, "echo printf [ [[ test") {
         words
     } else {
-        // `--command` and `--time` are options, too.
+        // `command` and `time` are commands, but after a dash they mean the options `--command` and `--time`.
         mend_dashes(words, |next| is_command(next) && !is_among(next, "command time group"))
     };
     let rest = &words[1..];
@@ -99,7 +100,7 @@ pub(crate) fn launch(words: Vec<String>, input: Option<&str>, session: &Session,
                 Launch::Program(Program::once(&rest[first..].join(" ")), None)
             })
         }
-        // It is not among the known commands, because many topics, users and pods have this name.
+        // `is_command` does not know `test`, because many topics, users and pods have this name.
         "test" => Launch::Command([&["[".to_owned()], rest, &["]".to_owned()]].concat()),
         "timeout" => timeout(rest),
         "watch" => watch(rest),

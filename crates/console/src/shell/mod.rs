@@ -1,4 +1,4 @@
-//! As much of a shell as the commands in Kafka's documentation and in tutorials need.
+//! A minimal shell: just enough to run the commands in Kafka's documentation and in tutorials.
 
 mod arithmetic;
 mod awk;
@@ -23,14 +23,14 @@ pub(crate) use program::{Branch, Program};
 pub(crate) use session::{Files, Session, find_file};
 pub(crate) use well_known::advice;
 
-/// The most bytes of a file, and of what a pipe holds.
+/// The maximum size of a file, or of the contents of a pipe.
 pub(crate) const MAX_BYTES: usize = 2_000_000;
-/// The most files, and the most variables.
+/// The maximum number of files, and also of variables.
 pub(crate) const MAX_FILES: usize = 100;
-/// The most lines of `seq`, and the most rounds of a loop.
+/// The maximum number of lines that `seq` prints, and of iterations of a `for` loop.
 const MAX_NUMBERS: usize = 10_000;
 
-/// Compiles a pattern that is written in the code.
+/// Compiles a hard-coded regular expression. Panics if it is invalid.
 pub(crate) fn pattern(text: &str) -> regex_lite::Regex {
     regex_lite::Regex::new(text).expect("the tests run each pattern")
 }

@@ -1,10 +1,12 @@
-//! Takes out what a web page has added to a command: prompts, typographic dashes, and other shells' line ends.
+//! Cleans up a command that was pasted from a web page: prompts, typographic dashes, and the line continuations of
+//! other shells.
 
 use super::pattern;
 use regex_lite::Regex;
 use std::sync::LazyLock;
 
-/// `$ `, `> `, `[root@host kafka]# `, `me@host:~$ `, `bash-5.1$ `, `/opt/kafka $ `, `PS C:\kafka> `.
+/// Matches a shell prompt at the start of a line: `$ `, `> `, `[root@host kafka]# `, `me@host:~$ `, `bash-5.1$ `,
+/// `/opt/kafka $ `, `PS C:\kafka> `.
 static PROMPT: LazyLock<Regex> = LazyLock::new(|| {
     let prompts = [
         r"➜  [\w.~-]+( git:\S+)?( ✗)? ",
@@ -28,7 +30,7 @@ pub(crate) fn without_prompt(line: &str) -> String {
     PROMPT.replace(line.trim_start(), "").into_owned()
 }
 
-/// Adds a further line to a command. A transcript has the prompt `> ` before it.
+/// Appends a continuation line to a command, without the `> ` prompt that a pasted transcript has before it.
 pub(crate) fn joined_lines(before: &str, line: &str) -> String {
     let option = line
         .strip_prefix('>')
@@ -45,8 +47,8 @@ pub(super) fn is_windows_path(word: &str) -> bool {
     word.contains('\\') && PATH.is_match(word)
 }
 
-/// Turns the dashes of a blog back into those of options: `–topic` and `— topic` are `--topic`. A dash of its own is
-/// `--` if `is_command` holds for the word after it.
+/// Turns a blog's typographic dashes back into ASCII: `–topic` and `— topic` become `--topic`. A lone dash stays a
+/// separate `--` if `is_command` accepts the next word.
 pub(super) fn mend_dashes(words: Vec<String>, is_command: fn(&str) -> bool) -> Vec<String> {
     let (mut mended, mut words) = (Vec::new(), words.into_iter().peekable());
     while let Some(word) = words.next() {

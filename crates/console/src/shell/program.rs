@@ -1,4 +1,4 @@
-//! What a shell inside the shell runs: the text after `bash -c`, the rounds of a loop, the commands of `xargs`.
+//! The commands that a subshell runs: the text after `bash -c`, the iterations of a loop, or the commands of `xargs`.
 
 use partitura_engine::base::Micros;
 use partitura_format::joined;
@@ -8,28 +8,28 @@ use std::rc::Rc;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Program {
     pub(crate) rounds: VecDeque<Round>,
-    /// Whether the last round is repeated until Ctrl-C.
+    /// Whether the last iteration repeats until Ctrl-C.
     pub(crate) repeats: bool,
-    /// The variables that each line of the input is read into, for a round of its own (`while read`).
+    /// The variables of a `while read` loop. Each input line is read into them, and starts one iteration.
     pub(crate) reads: Vec<String>,
-    /// Whether its commands were made of the input, so that they do not get it again.
+    /// Whether the commands were built from standard input, which is therefore not passed on to them.
     pub(crate) takes_input: bool,
-    /// After this time it gets Ctrl-C (`timeout`).
+    /// The time after which the program is interrupted as if by Ctrl-C (`timeout`).
     pub(crate) timeout_us: Option<Micros>,
-    /// What follows the rounds, which are a condition then.
+    /// The branch to follow after `rounds`, if those are the condition of an `if`, `while` or `until`.
     pub(crate) branch: Option<Branch>,
 }
 
-/// The commands that the status of a condition chooses from: those of `if`, `while` or `until`.
+/// The commands that an `if`, `while` or `until` runs, depending on the exit status of its condition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Branch {
     pub(crate) on_success: Option<String>,
     pub(crate) on_failure: Option<String>,
-    /// The condition of a loop. It runs again after the chosen commands.
+    /// The condition of a loop, which runs again after the body. `None` for an `if`.
     pub(crate) again: Option<String>,
 }
 
-/// Commands, and the variables that are set before them.
+/// One iteration of a program: its commands, and the variables that are set before they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Round {
     pub(crate) variables: Vec<(String, String)>,
@@ -37,7 +37,7 @@ pub(crate) struct Round {
 }
 
 impl Program {
-    /// Runs each text once.
+    /// Creates a program that runs each command line once.
     pub(crate) fn from_texts(texts: impl IntoIterator<Item = String>) -> Self {
         let round = |text: String| Round {
             variables: Vec::new(),
@@ -60,7 +60,8 @@ impl Program {
         }
     }
 
-    /// Continues after a condition with this status. Returns whether there are commands for that.
+    /// Replaces the program with the commands that `branch` selects for the exit status of the condition. Returns
+    /// `false` if there are none.
     pub(crate) fn choose(&mut self, branch: Branch, status: i32) -> bool {
         let chosen = if status == 0 {
             &branch.on_success
@@ -80,7 +81,8 @@ impl Program {
         }
     }
 
-    /// Runs the text for each value. The names get its words, and the last name gets the rest.
+    /// Creates a loop that runs `text` once for each value. The variables in `names` get one word of the value each,
+    /// and the last one gets the rest.
     pub(crate) fn for_each<'v>(names: &[String], values: impl Iterator<Item = &'v str>, text: &str) -> Self {
         let text: Rc<str> = text.into();
         let round = |value: &str| {
@@ -114,7 +116,7 @@ impl Program {
     }
 }
 
-/// A command line that gives exactly these words.
+/// Quotes and joins words into a command line that parses back into exactly these words.
 pub(super) fn quoted(words: &[String]) -> String {
     let quote = |word: &String| format!("'{}'", word.replace('\'', r"'\''"));
     joined(words.iter().map(quote), " ")

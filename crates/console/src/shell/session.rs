@@ -1,4 +1,4 @@
-//! What the commands of a terminal share: files, variables and aliases. None of it is in a link.
+//! The state that the commands of a terminal share: files, variables and aliases. None of it is saved in a run's link.
 
 use super::{MAX_BYTES, MAX_FILES};
 use crate::broker_names::BrokerNames;
@@ -6,10 +6,10 @@ use crate::data_folder::Location;
 use crate::screen::{Screen, Stream};
 use std::collections::BTreeMap;
 
-/// Texts by name: files, or variables.
+/// A map from names to contents, used for files, variables and aliases.
 pub(crate) type Files = BTreeMap<String, String>;
 
-/// Where Kafka seems to be installed.
+/// The simulated installation directory of Kafka.
 const HOME: &str = "/opt/kafka";
 
 #[derive(Debug)]
@@ -17,7 +17,7 @@ pub(crate) struct Session {
     pub(crate) files: Files,
     pub(crate) variables: Files,
     pub(crate) aliases: Files,
-    /// The container in which `docker exec -it NAME bash` has left the person.
+    /// The container that the user entered with `docker exec -it NAME bash`.
     pub(crate) container: Option<String>,
     pub(crate) names: BrokerNames,
     /// Number of pipelines that have started.
@@ -39,7 +39,7 @@ impl Default for Session {
     }
 }
 
-/// The text of a file. There are no folders, so a file with the same last name will do.
+/// Returns the contents of a file. There are no directories, so any file with the same base name matches.
 pub(crate) fn find_file<'f>(files: &'f Files, name: &str) -> Option<&'f str> {
     fn last(path: &str) -> Option<&str> {
         path.rsplit(['/', '\\']).next()
@@ -49,7 +49,7 @@ pub(crate) fn find_file<'f>(files: &'f Files, name: &str) -> Option<&'f str> {
     own.map(String::as_str).or_else(|| shipped_file(name))
 }
 
-/// The clients' files that come with Kafka, with only the settings that tutorials rely on.
+/// Returns the contents of a client config file that ships with Kafka, reduced to the settings that tutorials rely on.
 fn shipped_file(path: &str) -> Option<&'static str> {
     let mut names = path.rsplit(['/', '\\']);
     match (names.next()?, names.next()?) {
@@ -70,7 +70,7 @@ fn set(texts: &mut Files, name: &str, value: &str) {
 }
 
 impl Session {
-    /// The commands of [`Session::run`].
+    /// The names of the commands that [`Session::run`] handles, separated by spaces.
     pub(super) const COMMANDS: &str = "alias cd chmod exit mkdir pwd rm set tee touch unset";
 
     pub(crate) fn location(&self, container: Option<String>) -> Location {
@@ -86,7 +86,7 @@ impl Session {
         set(&mut self.variables, name, value);
     }
 
-    /// Makes a file, or says that there is no room for it.
+    /// Creates or replaces a file. Prints a hint instead if the file is too large or there are too many files.
     pub(crate) fn write_file(&mut self, name: &str, text: String, screen: &Screen) {
         if text.len() > MAX_BYTES || self.files.len() >= MAX_FILES && !self.files.contains_key(name) {
             let line = format!("{name} was not written: this terminal keeps 100 files of up to 2 MB.");
@@ -101,7 +101,7 @@ impl Session {
         self.write_file(name, before.unwrap_or_default().to_owned() + text, screen);
     }
 
-    /// Runs a command that changes the session. Returns whether it is one.
+    /// Runs a command that works on the session, such as `cd`, `alias` or `rm`. Returns `false` for any other command.
     pub(crate) fn run(&mut self, words: &[String], input: &str, screen: &Screen) -> bool {
         let mut names = words[1..].iter().filter(|word| !word.starts_with('-'));
         match words[0].as_str() {
@@ -140,7 +140,7 @@ impl Session {
                 }
                 screen.write(Stream::Out, input);
             }
-            // Each folder exists, and each file can be run.
+            // Nothing to do: every directory exists, and every file is executable.
             "mkdir" | "chmod" => {}
             _ => return false,
         }

@@ -1,9 +1,11 @@
-//! The well-known tools that are not here. Each says how to do the same here, or that it is not simulated.
+//! Hints for well-known tools that this terminal lacks. Each names the equivalent here, or says that the tool is not
+//! simulated.
 
 use super::containers::RUNS_ALREADY;
 use super::launch::is_among;
 
-/// The tools whose work is done. They end with status 0, so that the commands after `&&` run.
+/// Hints for the tools that install or start a cluster, which is unnecessary here. These tools exit with status 0, so
+/// that commands after `&&` still run.
 const DONE: [(&str, &str); 4] = [
     (
         "kafka-server-start",
@@ -160,7 +162,8 @@ const OTHERS: [(&str, &str); 33] = [
     ("man", "Add --help to a tool, or type help."),
 ];
 
-/// The line for a command that is not here, and its exit status.
+/// Returns the hint and the exit status for a well-known command that this terminal lacks, or `None` for any other
+/// name.
 pub(crate) fn advice(name: &str) -> Option<(&'static str, i32)> {
     let find = |table: &[(&str, &'static str)]| table.iter().find(|(names, _)| is_among(name, names)).map(|row| row.1);
     let done = find(&DONE).map(|line| (line, 0));

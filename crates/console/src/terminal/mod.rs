@@ -14,28 +14,28 @@ use process::Process;
 use script::Script;
 use std::collections::{BTreeSet, VecDeque};
 
-/// The most pipelines that one poll starts.
+/// The maximum number of pipelines that one poll starts.
 const PIPELINES_PER_POLL: u32 = 2_000;
 
-/// A shell with Kafka's tools. It never blocks: while it [is busy](Terminal::is_busy), the caller lets the run's time
-/// pass, and calls [`Terminal::poll`].
+/// A shell with Kafka's tools. The terminal never blocks: while it [is busy](Terminal::is_busy), the caller advances
+/// the simulated time and calls [`Terminal::poll`].
 #[derive(Default)]
 pub struct Terminal {
     screen: Screen,
     session: Session,
     /// Lines that were typed ahead; `None` is Ctrl-D.
     typed: VecDeque<Option<String>>,
-    /// The lines of a command that continues on the next one.
+    /// The lines so far of an incomplete multi-line command.
     begun: Option<String>,
-    /// The commands of the line that runs.
+    /// The commands of the line that is being executed.
     script: Option<Script>,
-    /// The lines about addresses that were shown.
+    /// The hints already shown on which broker an address stands for, so that they are not repeated.
     said: BTreeSet<String>,
     status: i32,
 }
 
 impl Terminal {
-    /// Takes a typed line. It waits while a command runs that does not read it.
+    /// Queues a typed line. While a command is running that does not read input, the line stays queued.
     pub fn enter(&mut self, line: &str) {
         self.typed.push_back(Some(line.trim_end_matches('\r').to_owned()));
     }
@@ -55,7 +55,7 @@ impl Terminal {
         }
     }
 
-    /// Forgets the running command, because its run has gone back in time or is another one.
+    /// Drops the running command, because the simulation was rewound or replaced.
     pub fn abandon(&mut self) {
         if self.script.take().is_some() {
             self.screen
@@ -71,7 +71,7 @@ impl Terminal {
         self.script.is_some()
     }
 
-    /// Whether something happens without a further line.
+    /// Whether the terminal has work to do without further input.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         !self.typed.is_empty() || self.is_running() && !self.process().is_some_and(Process::is_idle)
@@ -83,13 +83,13 @@ impl Terminal {
         self.script.as_ref().is_some_and(Script::is_endless)
     }
 
-    /// Whether that is because of a tool, such as a consumer, and not because of `watch` or a loop.
+    /// Whether a tool that only Ctrl-C ends is running, such as a consumer. `watch` and loops do not count.
     #[must_use]
     pub fn is_tool_endless(&self) -> bool {
         self.process().is_some_and(Process::is_endless)
     }
 
-    /// What the next line is for.
+    /// Returns the kind of input that the terminal expects next.
     #[must_use]
     pub fn prompt(&self) -> Prompt {
         match &self.script {
@@ -106,12 +106,13 @@ impl Terminal {
         self.status
     }
 
-    /// What was printed since the last call.
+    /// Returns the output printed since the last call.
     pub fn take_output(&mut self) -> Vec<(Stream, String)> {
         self.screen.take()
     }
 
-    /// Makes a file that commands can read. Says so if there is no room for it.
+    /// Creates a file that commands can read. Prints a hint instead if the file is too large or there are too many
+    /// files.
     pub fn write_file(&mut self, name: &str, text: String) {
         self.session.write_file(name, text, &self.screen);
     }
@@ -122,7 +123,7 @@ impl Terminal {
         self.session.files.contains_key(name)
     }
 
-    /// What Tab makes of the text before the cursor.
+    /// Returns the tab completion for `line`, the text before the cursor.
     #[must_use]
     pub fn complete(&self, line: &str, world: &World) -> Completion {
         complete::complete(line, world, &self.session.files)
@@ -133,7 +134,7 @@ impl Terminal {
         self.session.container.is_some()
     }
 
-    /// Does all that is possible at this moment of the run.
+    /// Runs queued lines and commands as far as they can get at the current simulated time.
     pub fn poll(&mut self, run: &mut dyn Run) {
         let mut budget = PIPELINES_PER_POLL;
         loop {

@@ -16,7 +16,7 @@ use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset};
 const TIMEOUT_US: Micros = 60_000_000;
 /// `retry.backoff.ms`.
 const RETRY_US: Micros = 100_000;
-/// Most waits are shorter, and not worth a line.
+/// How long a tool waits before the terminal prints the reason. Most waits are shorter.
 const SILENT_US: Micros = 1_500_000;
 
 pub(super) struct Process {
@@ -27,19 +27,20 @@ pub(super) struct Process {
     state: State,
     started_us: Option<Micros>,
     has_said_why: bool,
-    /// The broker that has answered.
+    /// The broker that the tool is connected to.
     broker: BrokerId,
     user: Option<String>,
-    /// What the command has printed, and what may be shown of that.
+    /// Output that is held back until the tool's attempt has succeeded or failed for good. Released output moves to
+    /// `shown`.
     held: Screen,
     shown: Screen,
 }
 
 enum State {
-    /// The process starts at this time.
+    /// The process starts, or retries, at this time.
     Due(Micros),
     Runs(Box<dyn Job>),
-    /// The process has made its changes, and waits for the answer: until its broker has the metadata up to `offset`.
+    /// The process has requested its changes, and waits until its broker has replayed the metadata log up to `offset`.
     Awaits {
         status: i32,
         offset: Offset,
@@ -49,7 +50,7 @@ enum State {
 }
 
 impl Process {
-    /// The first word is a name without its folder.
+    /// Creates a process for a command line. The first word is the command's name, without a directory.
     pub(super) fn new(words: Vec<String>, input: Option<String>, location: Location) -> Self {
         Self {
             tool: tools::find(&words[0]),
@@ -203,7 +204,7 @@ impl Process {
         }
     }
 
-    /// Shows what the command has printed. Our own lines come last, where the eye looks.
+    /// Releases the held output for display. Partitura's hints come last, where the user looks first.
     fn release(&mut self) {
         let (notes, output): (Vec<_>, Vec<_>) = self.held.take().into_iter().partition(|(to, _)| *to == Stream::Note);
         output
@@ -237,7 +238,8 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
     }
 }
 
-/// Waits until the changes of a tool are committed, and its broker knows them.
+/// Checks that a tool's changes are committed and known to its broker. Returns `Stop::Wait` until then, or the
+/// exception if a request was rejected.
 fn answer(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     let world = call.world();
     if let Some(last) = world.last_not_done().filter(|_| world.refused_requests() > refusals) {

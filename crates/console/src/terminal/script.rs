@@ -12,9 +12,9 @@ use partitura_engine::sim::World;
 use partitura_format::joined;
 use std::collections::VecDeque;
 
-/// The most scripts inside each other.
+/// The maximum nesting depth of scripts.
 const MAX_DEPTH: usize = 16;
-/// The most rounds of `while` and `until`. A script must end, also if its condition never changes.
+/// The maximum number of iterations of `while` and `until`. A script must end even if its condition never changes.
 const MAX_ROUNDS: u32 = 1_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
@@ -22,18 +22,18 @@ const BYTES_PER_PIPELINE: usize = 1_000;
 #[derive(Default)]
 pub(super) struct Script {
     program: Program,
-    /// The pipelines after the one that runs, and when the first of them runs.
+    /// The condition for running the next pipeline, and the text of all remaining pipelines.
     rest: Option<(Then, String)>,
-    /// The outputs of the `$(…)` in the next pipeline, as far as they are known.
+    /// The outputs collected so far for the `$(…)` substitutions of the next pipeline.
     outputs: Vec<String>,
-    /// The status of the last of them. An assignment ends with it.
+    /// The exit status of the last `$(…)` substitution. An assignment exits with this status.
     output_status: i32,
-    /// Whether a `!` stands before the pipeline that runs.
+    /// Whether the running pipeline is negated with `!`.
     is_negated: bool,
-    /// How often a condition has chosen commands.
+    /// How many times the condition of an `if` or a loop has been evaluated.
     choices: u32,
     running: Option<Running>,
-    /// The command that runs, and those after it in its pipeline.
+    /// The running command. The later commands of its pipeline are in `stages`.
     stage: Stage,
     stages: VecDeque<Stage>,
     /// The standard output of the command, if that goes to a pipe or a file.
@@ -41,7 +41,7 @@ pub(super) struct Script {
     has_explained_pipe: bool,
     input: Option<String>,
     container: Option<String>,
-    /// When it gets Ctrl-C, and whether that has happened.
+    /// The time at which `timeout` interrupts the script.
     deadline_us: Option<Micros>,
     has_timed_out: bool,
     depth: usize,
@@ -59,7 +59,7 @@ enum Running {
 }
 
 impl Script {
-    /// `status` is that of the command before it.
+    /// Creates a script for a command line. `status` is the exit status of the previous command.
     pub(super) fn new(text: &str, status: i32) -> Self {
         Self {
             program: Program::once(text),
@@ -68,7 +68,7 @@ impl Script {
         }
     }
 
-    /// The tool that runs, however deep.
+    /// Returns the running process, at any depth of nested scripts.
     pub(super) fn process(&self) -> Option<&Process> {
         match self.running.as_ref()? {
             Running::Process(process) => Some(process),
@@ -77,7 +77,7 @@ impl Script {
         }
     }
 
-    /// Gives a typed line to that tool.
+    /// Passes a typed line to the running process. `None` is Ctrl-D.
     pub(super) fn input(&mut self, line: Option<String>) {
         match &mut self.running {
             Some(Running::Process(process)) => process.input(line),
@@ -98,7 +98,7 @@ impl Script {
         }
     }
 
-    /// Ctrl-C. The rest of the pipeline still gets what the command has printed.
+    /// Handles Ctrl-C. The rest of the pipeline still receives what the interrupted command has printed.
     pub(super) fn interrupt(&mut self, run: &mut dyn Run, session: &Session) {
         (self.program, self.rest) = (Program::default(), None);
         self.is_negated = false;
@@ -113,8 +113,8 @@ impl Script {
         }
     }
 
-    /// Returns the exit status, once all commands have ended. It starts at most `budget` pipelines, so that a long
-    /// loop does not hold up the page.
+    /// Advances the script, and returns the exit status once all commands have ended. Starts at most `budget`
+    /// pipelines, so that a long loop does not freeze the page.
     pub(super) fn poll(&mut self, run: &mut dyn Run, session: &mut Session, budget: &mut u32) -> Option<i32> {
         if self.deadline_us.take_if(|at| *at <= run.world().now()).is_some() {
             self.has_timed_out = true;
@@ -151,7 +151,7 @@ impl Script {
                     .for_each(|(name, value)| session.set_variable(name, value));
                 if self.program.repeats {
                     self.program.rounds.push_back(round);
-                    // Time must pass in an endless loop.
+                    // Yield, so that simulated time can advance during an endless loop.
                     if std::mem::replace(&mut has_repeated, true) {
                         return None;
                     }
@@ -320,7 +320,7 @@ impl Script {
         Some(Running::Ended(screen, status))
     }
 
-    /// Sends the output of the command where it belongs.
+    /// Routes the output of the running command to the screen, a pipe or a file.
     fn pass_on(&mut self, output: Vec<(Stream, String)>, session: &mut Session) {
         let is_captured = matches!(self.running, Some(Running::Substitution(_)));
         let is_piped = is_captured || self.stage.to.is_some() || !self.stages.is_empty();
@@ -336,8 +336,8 @@ impl Script {
         }
     }
 
-    /// Looks after the pipe behind a command without an end, such as a consumer. Its lines go through `grep` as they
-    /// come, and `head` ends it.
+    /// Services the pipe after a command that never ends, such as a consumer. Lines are streamed through `grep`, and
+    /// `head` interrupts the command once it has enough.
     fn serve_pipe(&mut self, run: &mut dyn Run, session: &Session) {
         let Some(next) = self
             .stages

@@ -1,4 +1,5 @@
-//! What the console producer and the console consumer share: their properties, and topics that they cannot use.
+//! Code shared by the console producer and the console consumer: client properties, and errors for missing or
+//! unauthorized topics.
 
 use crate::access::USER;
 use crate::call::Call;
@@ -8,8 +9,9 @@ use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AclOperation, AdminApi, ConfigDefinition, ResourceType};
 
-/// The properties of the options `NAME` and `OLD`, each `name=value`, after those of a file. `warning` is the tool's
-/// start of a line about the old option.
+/// Merges the properties file of the option `file` with the `name=value` pairs of the option `name`, which take
+/// precedence. `old` and `old_file` are the deprecated names of these options, and `warning` is the prefix of the
+/// deprecation warning.
 pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], warning: &str) -> Outcome<Fields> {
     for (name, old) in [(name, old), (file, old_file)]
         .into_iter()
@@ -30,8 +32,8 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
     Ok(properties)
 }
 
-/// The properties that are simulated, checked against their [definitions](ConfigDefinition). No other one gets into an
-/// action, so a link has no password.
+/// Returns the properties that are simulated, validated against their [definitions](ConfigDefinition). All others are
+/// dropped, so that no password ends up in a run's link.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, Thrown> {
     let (mut fields, mut others) = (Fields::default(), Vec::new());
     let user = call.user_in(properties);
@@ -77,7 +79,8 @@ pub(super) fn not_authorized(topic: &str) -> Thrown {
     )
 }
 
-/// Checks that the client gets the metadata of a topic. For one that the brokers would create, it needs that right too.
+/// Checks that the client may fetch a topic's metadata. If the brokers would auto-create the topic, the client also
+/// needs permission to create it.
 pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Result<(), Thrown> {
     let is_created = call.world().setup().broker.auto_create_topics && call.partitions(topic).is_empty();
     let is_allowed = |api| call.authorize(api, topic).is_ok();
@@ -90,7 +93,7 @@ pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Resu
     Err(not_authorized(topic))
 }
 
-/// The error of `send()` for a user who may not write. With `acks=0` there is none, and the record is lost.
+/// Fails as `send()` does for a user without write permission. With `acks=0` there is no error, and the record is lost.
 pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties: &Fields) -> Result<(), Thrown> {
     if let Some(id) = properties.get(Setting::TRANSACTIONAL_ID)
         && !call.has_permission(AclOperation::Write, ResourceType::TransactionalId, id)
@@ -102,6 +105,8 @@ pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties:
     if may_write || properties.get(Setting::ACKS) == Some("0") {
         return Ok(());
     }
+    // An idempotent producer first needs a producer id, which requires IdempotentWrite on the cluster or Write on any
+    // topic.
     let gets_id = call.permissions().is_none_or(|user| {
         user.allows_on_cluster(AclOperation::IdempotentWrite)
             || user.allows_on_any(AclOperation::Write, ResourceType::Topic)
@@ -122,7 +127,7 @@ pub(super) fn is_idempotent(properties: &Fields) -> bool {
         && properties.number(Setting::RETRIES) != Some(0)
 }
 
-/// Asks for a topic that does not exist. With `auto.create.topics.enable` that creates it.
+/// Requests the metadata of a topic that does not exist, which creates the topic if `auto.create.topics.enable` is set.
 pub(super) fn ask_for_topic(call: &mut Call, client: &str, topic: &str) -> Outcome {
     warn_of_topic(call, client, topic, "UNKNOWN_TOPIC_OR_PARTITION");
     if !call.world().setup().broker.auto_create_topics {
@@ -140,7 +145,7 @@ pub(super) fn ask_for_topic(call: &mut Call, client: &str, topic: &str) -> Outco
     Ok(())
 }
 
-/// Ends a client with a line on standard error.
+/// Prints `line` to standard error, and exits with status 1.
 pub(super) fn fail(call: &Call, line: &str) -> Stop {
     call.err(line);
     Stop::Exit(1)

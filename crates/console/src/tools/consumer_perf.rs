@@ -1,4 +1,4 @@
-//! `kafka-consumer-perf-test` (`ConsumerPerformance`). A simulated console consumer does the reading.
+//! `kafka-consumer-perf-test` (`ConsumerPerformance`). The records are read by a simulated console consumer.
 
 use super::client::{properties, simulated};
 use super::consumer::subscribe;
@@ -117,7 +117,7 @@ struct Reading {
     wanted: u64,
     timeout_ms: u64,
     start_us: Micros,
-    /// The events before this one were searched for the consumer's first assignment.
+    /// The next trace event to search for the consumer's first partition assignment.
     seen: EventId,
     consumer: Option<u8>,
     joined_us: Option<Micros>,
@@ -130,7 +130,7 @@ impl Reading {
             .map(NodeId::Consumer)
             .filter(|node| call.world().is_there(*node))
         {
-            // A full run cannot take the action. Its consumer then stays.
+            // The run rejects this once it has its maximum number of actions. The consumer then keeps running.
             _ = call.try_act(&Command::Process {
                 node,
                 fault: ProcessFault::Stop,

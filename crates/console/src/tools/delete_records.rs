@@ -36,7 +36,7 @@ fn run(call: &mut Call) -> Outcome {
         .into());
     }
     call.connect()?;
-    // Nothing is deleted before each partition has a leader, because a tool that waits starts again.
+    // Delete nothing until every partition has a leader, because a tool that waits is retried from the start.
     for partition in partitions
         .iter()
         .filter(|one| call.may(AdminApi::DescribeTopics, &one.topic))
@@ -90,7 +90,8 @@ fn offsets(text: &str) -> Result<Vec<(TopicPartition, i64)>, Thrown> {
     json::items(&file, "partitions").iter().map(read).collect()
 }
 
-/// Returns the new log start offset.
+/// Deletes the records before `offset`, or before the high watermark for -1. Returns the new log start offset or
+/// Kafka's error code.
 fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<Result<Offset, ErrorCode>> {
     let leader = call.leader(partition)?;
     let cleanup = leader.log().config().cleanup;
@@ -98,7 +99,7 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
         _ if call.authorize(AdminApi::DeleteRecords, &partition.topic).is_err() => {
             return Ok(Err(ErrorCode::TopicAuthorizationFailed));
         }
-        // An action takes this error for a limit of the simulation.
+        // Checked here, because `try_act` would report this error as a limitation of the simulation.
         _ if cleanup.compact && !cleanup.delete => return Ok(Err(ErrorCode::PolicyViolation)),
         -1 => leader.high_watermark(),
         ..0 => return Ok(Err(ErrorCode::OffsetOutOfRange)),

@@ -38,7 +38,7 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
-/// The most lines for one file.
+/// The maximum number of lines printed for one file.
 const MAX_LINES: usize = 10_000;
 
 fn run(call: &mut Call) -> Outcome {
@@ -127,7 +127,7 @@ fn index(call: &Call, path: &str, log: &Log, place: usize) {
         let line = |(offset, position): &(u64, u32)| format!("offset: {offset} position: {position}");
         indexes.offsets.iter().map(line).collect()
     };
-    // The index of the active segment is a file full of zeros, and the tool takes the first of them for an entry.
+    // The index of the active segment is a file full of zeros, and the real tool reads the first of them as an entry.
     if lines.is_empty() && place + 1 == log.segments().len() {
         lines.push(if is_of_time {
             format!("timestamp: 0 offset: {base}")
@@ -208,7 +208,7 @@ fn batch_line(entry: &LogEntry, position: i64, kind: &str) -> String {
         .delete_horizon()
         .map_or(".empty".to_owned(), |at| format!("[{}]", millis(at)));
     let (time, size) = (millis(batch.max_timestamp()), batch.size_bytes());
-    // As a real one, it is the same in all replicas.
+    // Like a real CRC, this made-up one is the same on all replicas.
     let [a, b, c, d, ..] = md5::compute(format!("{producer} {} {time} {size}", batch.ordinal)).0;
     format!(
         "baseOffset: {first} lastOffset: {last} count: {} baseSequence: {} lastSequence: {} producerId: {producer} \

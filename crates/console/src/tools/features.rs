@@ -46,7 +46,7 @@ static SYNTAX: Syntax = Syntax {
     ],
 };
 
-/// The wanted levels by the names of their features, which need not exist.
+/// The requested level of each feature, by name. A name may be that of an unknown feature.
 type Levels = BTreeMap<String, u8>;
 
 fn run(call: &mut Call) -> Outcome {
@@ -76,7 +76,7 @@ fn release_level(call: &Call, name: &str) -> Outcome<u8> {
     metadata_level(name).map_or_else(|| terse(call, &unknown), Ok)
 }
 
-/// The values of `--feature`. With `disable` they have no level.
+/// Parses the values of `--feature`. `has_level` is false for `disable`, which takes bare names and means level 0.
 fn named_levels(call: &Call, has_level: bool) -> Outcome<Levels> {
     let mut levels = Levels::new();
     for text in call.options.values("feature") {
@@ -121,7 +121,7 @@ fn dependencies(call: &Call) -> Outcome {
     Ok(())
 }
 
-/// Each node names the levels that its own version supports.
+/// Prints the finalized level of each feature, and the range that the queried node's own Kafka version supports.
 fn describe(call: &Call) -> Outcome {
     let (world, id) = (call.world(), call.options.number("node-id")?);
     let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
@@ -190,7 +190,7 @@ fn update(call: &mut Call, command: &str) -> Outcome {
     for (name, level) in wanted.iter().filter(|(name, _)| Feature::named(name).is_some()) {
         fields.set(name, level);
     }
-    // The action cannot name an unknown feature, so it would not be refused for it.
+    // The action cannot carry an unknown feature, so the controller would not reject the update because of it.
     let is_complete = fields.0.len() == wanted.len() || reasons.len() < wanted.len();
     if !is_dry && is_complete {
         _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;

@@ -48,7 +48,7 @@ fn run(call: &mut Call) -> Outcome {
     if partitions.is_empty() {
         return Err(Thrown::illegal("Could not match any topic-partitions with the specified filters").into());
     }
-    // The tool sorts by the text, so partition 10 comes before 2.
+    // The real tool sorts by name as a string, so partition 10 comes before 2.
     for (_, partition) in sorted(partitions.into_iter().map(|one| (one.to_string(), one)).collect()) {
         if let Some(offset) = call.list_offset(&partition, spec)? {
             call.out(&format!("{}:{}:{offset}", partition.topic, partition.index));
@@ -73,7 +73,7 @@ fn spec(time: &str) -> Outcome<OffsetSpec> {
     })
 }
 
-/// Patterns of topics, each with a range of partitions.
+/// Parses the options that select partitions into pairs of a topic pattern and a partition range.
 fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
     let mut filters = Vec::new();
     if let Some(rules) = call.options.value("topic-partitions")? {

@@ -8,7 +8,8 @@ pub(super) fn operation(message: &str) -> Thrown {
     Thrown::new("org.apache.kafka.tools.AdminOperationException", message)
 }
 
-/// Reads a file. Only the message about a bare word is Jackson's.
+/// Parses the text of a JSON file and checks its `version`. Of the syntax errors, only an unrecognized token gets
+/// Jackson's wording.
 pub(super) fn parse(text: &str) -> Result<Value, Thrown> {
     let json: Value = serde_json::from_str(text).map_err(|error| {
         let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
@@ -29,7 +30,7 @@ pub(super) fn parse(text: &str) -> Result<Value, Thrown> {
     }
 }
 
-/// The items of a list; none if the field is missing.
+/// Returns the elements of the array in `field`, or an empty slice if there is no such array.
 pub(super) fn items<'j>(json: &'j Value, field: &str) -> &'j [Value] {
     json[field].as_array().map_or(&[], Vec::as_slice)
 }

@@ -34,6 +34,7 @@ fn run(call: &mut Call) -> Outcome {
         call.out(message);
         return Err(Thrown::failed(message).into());
     }
+    // No election is needed if the partition has any leader (unclean), or if its first replica leads (preferred).
     let is_right = |state: &PartitionState| match kind {
         "UNCLEAN" => state.leader.is_some(),
         _ => state.leader.as_ref() == state.replicas.first(),
@@ -93,7 +94,7 @@ fn run(call: &mut Call) -> Outcome {
     Err(Stop::Exit(1))
 }
 
-/// Returns the type of the election, and the partitions; `None` for all.
+/// Validates the options. Returns the election type and the partitions, where `None` means all partitions.
 fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
     let (options, fail) = (&call.options, |message: &str| Err(Thrown::failed(message).into()));
     let missing: Vec<&str> = ["bootstrap-server", "election-type"]

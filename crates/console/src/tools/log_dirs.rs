@@ -60,7 +60,7 @@ fn describe(call: &Call, broker: BrokerId, topics: &str) -> Outcome<String> {
         call: "describeLogDirs",
     })?;
     let mut partitions: Vec<TopicPartition> = running.replicas().filter_map(|(id, _)| call.name_of(id)).collect();
-    // The tool copies those that it wants from one hash map into another.
+    // The real tool copies the selected partitions from one hash map into another, so they are ordered twice.
     partitions_by_hash(&mut partitions);
     partitions.retain(|partition| topics.is_empty() || topics.split(',').any(|topic| topic == partition.topic));
     partitions_by_hash(&mut partitions);

@@ -1,4 +1,4 @@
-//! `kafka-metadata-quorum` (`MetadataQuorumCommand`). Voters have directory ids from `kraft.version` 1 on.
+//! `kafka-metadata-quorum` (`MetadataQuorumCommand`). Voters have directory ids if `kraft.version` is at least 1.
 
 use super::{Tool, message_and_trace, misread_with_trace};
 use crate::call::Call;
@@ -52,7 +52,7 @@ fn run(call: &mut Call) -> Outcome {
             "one  of  the  arguments --bootstrap-server --\nbootstrap-controller is required",
         ));
     }
-    // In the files that come with Kafka, 9093 is the port of the controller.
+    // In the config files that ship with Kafka, the controller's port is 9093, so 9092 is a broker.
     if call.options.text("bootstrap-controller")?.contains(":9092") {
         let message =
             "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
@@ -162,7 +162,7 @@ fn directory(call: &Call, replica: &QuorumReplica) -> String {
     }
 }
 
-/// `None` while the quorum is static.
+/// Returns the directory id of a voter, or `None` while the quorum is static.
 fn voter_directory(call: &Call, id: u32) -> Option<String> {
     (call.world().features().of(Feature::Kraft) > 0).then(|| super::uuid(&id.to_string()))
 }

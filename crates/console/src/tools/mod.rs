@@ -32,15 +32,16 @@ use regex_lite::Regex;
 
 pub(crate) struct Tool {
     pub(crate) name: &'static str,
-    /// What it is for, in a few words.
+    /// A short description of the tool, for the help.
     pub(crate) about: &'static str,
     /// The tool's [options](crate::options::Spec), one on each line. Other lines only appear in the help.
     pub(crate) options: &'static str,
-    /// Set if it reads its words itself, as the tools with subcommands do.
+    /// The syntax of a tool that parses its own arguments, as those with subcommands do. With `None`, the arguments are
+    /// parsed against `options`.
     pub(crate) syntax: Option<&'static Syntax>,
-    /// Prints an option that it cannot read.
+    /// Reports an exception from parsing the options.
     pub(crate) misread: fn(&Call, &Thrown) -> Stop,
-    /// Prints any other exception, and returns the exit status.
+    /// Prints an exception from running the tool, and returns the exit status.
     pub(crate) report: fn(&Call, &Thrown) -> i32,
     pub(crate) run: fn(&mut Call) -> Outcome,
 }
@@ -119,7 +120,7 @@ impl Tool {
         (self.run)(call)
     }
 
-    /// Whether it has an option that most tools have.
+    /// Whether the tool supports the option `name`, one of those that most tools share.
     fn has_option(&self, name: &str) -> bool {
         let is_for_client = matches!(name, "bootstrap-server" | "command-config");
         self.name != kcat::TOOL.name && !(is_for_client && self.name == dump_log::TOOL.name)
@@ -143,29 +144,29 @@ fn message_and_trace(call: &Call, thrown: &Thrown) -> i32 {
     1
 }
 
-/// A mistake in the options that the tool prints like any other exception.
+/// Reports an option parsing error like any other exception, with its message and stack trace.
 fn misread_with_trace(call: &Call, thrown: &Thrown) -> Stop {
     Stop::Exit(message_and_trace(call, thrown))
 }
 
-/// One that ends the tool's thread.
+/// Prints an uncaught exception as the JVM does, and exits with status 1.
 fn uncaught(call: &Call, thrown: &Thrown) -> Stop {
     call.err(&format!("Exception in thread \"main\" {}", thrown.trace()));
     Stop::Exit(1)
 }
 
-/// One that the tool follows with its help.
+/// Reports an option parsing error with its message, followed by the tool's help.
 fn misread_with_help(_: &Call, thrown: &Thrown) -> Stop {
     Stop::Usage(thrown.message.clone())
 }
 
-/// A pattern that must match a whole name.
+/// Compiles a regular expression that must match a whole name.
 fn whole_match(pattern: &str) -> Result<Regex, regex_lite::Error> {
     Regex::new(pattern)?;
     Regex::new(&format!("^(?:{pattern})$"))
 }
 
-/// A pattern for topics, in which a comma stands for `|` (`TopicFilter.IncludeList`).
+/// Compiles a topic pattern, in which a comma stands for `|` (`TopicFilter.IncludeList`).
 fn topic_filter(pattern: &str) -> Outcome<Regex> {
     let regex = pattern.replace(',', "|").replace(' ', "");
     let regex = regex.trim_matches(['"', '\'']);
@@ -173,7 +174,7 @@ fn topic_filter(pattern: &str) -> Outcome<Regex> {
     whole_match(regex).map_err(|_| Thrown::new("java.lang.RuntimeException", &message).into())
 }
 
-/// `Topic.isInternal`.
+/// Whether `topic` is one of Kafka's internal topics (`Topic.isInternal`).
 fn is_internal(topic: &str) -> bool {
     matches!(
         topic,
@@ -181,7 +182,7 @@ fn is_internal(topic: &str) -> bool {
     )
 }
 
-/// A `Uuid` of Kafka that follows from a name. Real ones are random.
+/// Derives a Kafka `Uuid` from a name. Real Kafka generates random ones.
 fn uuid(name: &str) -> String {
     use base64::Engine as _;
     let id = base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(md5::compute(name).0);

@@ -181,7 +181,7 @@ fn given_partition(call: &Call) -> Outcome<TopicPartition> {
     ))
 }
 
-/// The producers that a partition's leader knows, or the broker of `--broker-id`.
+/// Returns the producer states of a partition, from its leader or from the broker given by `--broker-id`.
 fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId, ProducerState)>> {
     let (what, topic) = (
         format!("describe producers for partition {partition} on leader"),
@@ -280,7 +280,8 @@ fn abort(call: &mut Call) -> Outcome {
     Ok(())
 }
 
-/// A transaction hangs if it is open in a partition, and its coordinator does not know that.
+/// Prints the hanging transactions: those that are open in a partition although their coordinator has no record of
+/// that.
 fn find_hanging(call: &Call) -> Outcome {
     let (topic, broker) = (call.options.value("topic")?, call.options.number("broker-id")?);
     if topic.is_none() && broker.is_none() {

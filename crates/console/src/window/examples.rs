@@ -1,6 +1,6 @@
-//! The commands that a window offers to begin with.
+//! The example commands that the console window offers.
 
-/// The name and the line of each example. `topic` is the one in the picture.
+/// Returns the label and the command line of each example. `topic` is the topic shown in the picture.
 #[must_use]
 pub fn examples(topic: &str) -> [(&'static str, String); 6] {
     const SERVER: &str = "--bootstrap-server $BOOTSTRAP";

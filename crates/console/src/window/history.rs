@@ -4,7 +4,7 @@
 #[derive(Debug, Default)]
 pub struct CommandHistory {
     lines: Vec<String>,
-    /// How many steps the arrows have gone back. At 0 the person types a new line.
+    /// How many commands the user has gone back with the arrow keys. 0 means a new line.
     steps_back: usize,
     /// The line that the person was typing, kept while an earlier line is shown.
     draft: String,
@@ -18,17 +18,17 @@ impl CommandHistory {
         }
     }
 
-    /// Lets the next recall begin at the last command.
+    /// Resets the position in the history, so that the next ↑ recalls the last command.
     pub(super) fn rewind(&mut self) {
         self.steps_back = 0;
     }
 
-    /// The line for ↑. `typed` is what the field has now.
+    /// Returns the previous command, for ↑. `typed` is the current content of the input field.
     pub fn earlier(&mut self, typed: &str) -> &str {
         self.recall(typed, (self.steps_back + 1).min(self.lines.len()))
     }
 
-    /// The line for ↓. After the last command comes the line that was being typed.
+    /// Returns the next command, for ↓. After the last command comes the line that was being typed.
     pub fn later(&mut self, typed: &str) -> &str {
         self.recall(typed, self.steps_back.saturating_sub(1))
     }

@@ -16,18 +16,18 @@ use partitura_engine::sim::World;
 
 const GREETING: &str = "Kafka's own tools work here, on the cluster above. Type help, or begin with an example.\n";
 
-/// A terminal with the output that is still shown, and with the earlier commands.
+/// A terminal with its scrollback and its command history.
 #[derive(Default)]
 pub struct TerminalWindow {
     /// Runs the commands. After a poll, [`TerminalWindow::collect_output`] shows what they have printed.
     pub terminal: Terminal,
-    /// What is shown.
+    /// The output that the window shows.
     pub output: Scrollback,
-    /// What the arrow keys recall.
+    /// The earlier commands, which the arrow keys recall.
     pub history: CommandHistory,
 }
 
-/// What a line means for the window.
+/// Whether the window stays open or closes after the user enters a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AfterLine {
     /// The window stays open.
@@ -43,7 +43,7 @@ pub enum DroppedFile {
     Text(String),
     /// The file has more than [`DroppedFile::MAX_BYTES`], and was not read.
     TooLarge,
-    /// The browser could not read it, as happens with a folder.
+    /// The browser could not read the file, for example because it is a folder.
     Unreadable,
 }
 
@@ -53,14 +53,15 @@ impl DroppedFile {
 }
 
 impl TerminalWindow {
-    /// Says what the console is for, if the window is empty.
+    /// Prints a greeting that explains the console, if the window is empty.
     pub fn greet(&mut self) {
         if self.output.parts().next().is_none() {
             self.note(GREETING);
         }
     }
 
-    /// Takes a typed line. `clear` and `exit` are commands of the window. A record is no command, and is not recalled.
+    /// Handles a typed line. The window itself runs `clear` and `exit`. Only commands enter the history, not records
+    /// typed into a producer.
     #[must_use]
     pub fn enter(&mut self, line: &str) -> AfterLine {
         let is_command = self.terminal.prompt() == Prompt::Command;
@@ -76,7 +77,7 @@ impl TerminalWindow {
         AfterLine::Stay
     }
 
-    /// Answers Tab: returns what the text before the cursor becomes. If nothing more is certain, it shows the choices.
+    /// Handles Tab: returns the completed text before the cursor. If the text cannot be extended, shows the candidates.
     pub fn complete(&mut self, before_cursor: &str, world: &World) -> String {
         let completion = self.terminal.complete(before_cursor, world);
         if completion.line == before_cursor && !completion.choices.is_empty() {
@@ -86,7 +87,7 @@ impl TerminalWindow {
         completion.line
     }
 
-    /// Gives a dropped file to the commands, and says whether that has worked.
+    /// Makes a dropped file readable for commands, and prints whether that worked.
     pub fn add_file(&mut self, name: &str, file: DroppedFile) {
         let text = match file {
             DroppedFile::Text(text) => text,
@@ -100,7 +101,7 @@ impl TerminalWindow {
         }
     }
 
-    /// Shows what the terminal has printed. Returns whether there was anything.
+    /// Moves the terminal's new output to the scrollback. Returns whether there was any.
     pub fn collect_output(&mut self) -> bool {
         let printed = self.terminal.take_output();
         for (stream, text) in &printed {
@@ -114,7 +115,7 @@ impl TerminalWindow {
     }
 }
 
-/// Splits a text into its whole lines, which a paste runs, and the rest, which stays in the field.
+/// Splits pasted text into the complete lines, which are run, and the rest, which stays in the input field.
 #[must_use]
 pub fn whole_lines(text: &str) -> (Vec<&str>, &str) {
     let (whole, rest) = text.split_at(text.rfind('\n').map_or(0, |end| end + 1));

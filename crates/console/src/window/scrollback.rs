@@ -4,30 +4,30 @@ use crate::screen::Stream;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Older output is dropped, so that the page stays fast.
+/// The capacity of the scrollback. Older output is dropped, so that the page stays fast.
 const MAX_BYTES: usize = 200_000;
 
-/// What a part of the output is.
+/// The origin of a part of the output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OutputKind {
-    /// The terminal has printed it.
+    /// Text that the terminal printed on this stream.
     Printed(Stream),
-    /// The words that Tab offers.
+    /// The candidates of a Tab completion.
     Choices,
 }
 
-/// A text that was added in one go.
+/// A chunk of output that was added to the scrollback in one call.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct OutputPart {
-    /// Counts all parts that the window ever had, so it names this one for good.
+    /// The sequence number of the part. The window never reuses it, so it is a stable key.
     pub number: u64,
-    /// What it is.
     pub kind: OutputKind,
-    /// With its line ends.
+    /// The text, including its line breaks.
     pub text: Rc<str>,
 }
 
-/// The newest output, at most 200 KB.
+/// The newest output of a console window, at most 200 KB.
 #[derive(Debug, Default)]
 pub struct Scrollback {
     parts: VecDeque<OutputPart>,
@@ -36,7 +36,7 @@ pub struct Scrollback {
 }
 
 impl Scrollback {
-    /// The oldest first.
+    /// Returns the parts of the output, oldest first.
     pub fn parts(&self) -> impl DoubleEndedIterator<Item = &OutputPart> {
         self.parts.iter()
     }
@@ -47,7 +47,7 @@ impl Scrollback {
         (self.added, self.parts.len())
     }
 
-    /// Adds a text. Of a long one only the end stays, so that the command above it is still there.
+    /// Appends output. A long text is cut to its end, so that the command above it stays in the scrollback.
     pub(super) fn add(&mut self, kind: OutputKind, text: &str) {
         let start = text.ceil_char_boundary(text.len().saturating_sub(MAX_BYTES / 2));
         let (number, text) = (self.added, Rc::<str>::from(&text[start..]));

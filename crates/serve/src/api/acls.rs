@@ -18,16 +18,16 @@ use kafka_protocol::protocol::StrBytes;
 use partitura_engine::wire::{Acl, AclOperation, AdminApi, ForwardedRequest, PatternType, ResourceType};
 use std::collections::BTreeMap;
 
-/// In a filter, this number fits each type, operation and permission.
+/// The wildcard code in an ACL filter, which matches every type, operation and permission.
 const ANY: i8 = 1;
-/// The numbers of `PatternType` and `AclPermissionType`.
+/// The wire code of `PatternType.LITERAL`. The codes of `AclPermissionType` follow below.
 const LITERAL: i8 = 3;
 const PREFIXED: i8 = 4;
 const DENY: i8 = 2;
 const ALLOW: i8 = 3;
-/// The highest type of resource, type of pattern, operation and permission.
+/// The highest valid codes of the resource type, pattern type, operation and permission type.
 const HIGHEST: [i8; 4] = [7, PREFIXED, 15, ALLOW];
-/// The longest name, principal or host. Each ACL is in the metadata of each node.
+/// The maximum length in bytes of a resource name, principal or host. Every node keeps every ACL in its metadata.
 const LONGEST: usize = 1_000;
 
 fn type_code(resource_type: ResourceType) -> i8 {
@@ -42,7 +42,7 @@ fn permission_code(acl: &Acl) -> i8 {
     if acl.is_deny { DENY } else { ALLOW }
 }
 
-/// Checks that the cluster has ACLs, and that the client may make this call.
+/// Checks that the cluster has an authorizer, and that the client is authorized for `api`.
 fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
     if cx.permissions().is_none() {
         return Err(refusal(
@@ -54,7 +54,7 @@ fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
     (cx.authorize(api, "")).map_err(|_| refusal(ResponseError::ClusterAuthorizationFailed, &needing(&operation)))
 }
 
-/// `AclBindingFilter.matches`.
+/// Whether the filter matches the ACL (`AclBindingFilter.matches`).
 fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
     let is = |wanted: i8, own: i8| wanted == ANY || wanted == own;
     let has = |wanted: &Option<StrBytes>, own: &str| wanted.as_deref().is_none_or(|wanted| wanted == own);
@@ -75,7 +75,7 @@ fn altering(acl: &Acl, is_added: bool) -> ForwardedRequest {
     ForwardedRequest::AlterAcl { acl, is_added }
 }
 
-/// Checks that each number of a filter is in the range from 1 to the highest one.
+/// Checks that each code in the filter is between 1 and its entry in `highest`.
 fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Outcome> {
     let numbers = [
         filter.resource_type_filter,
@@ -125,7 +125,7 @@ pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<De
     })
 }
 
-/// `None` for one that Kafka refuses as invalid.
+/// Converts a requested ACL to the engine's type. `None` if Kafka would reject it as invalid.
 fn new_acl(wanted: &AclCreation) -> Option<Acl> {
     let resource_type = ResourceType::ALL
         .into_iter()
@@ -153,7 +153,7 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
 pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<CreateAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
     let wrong = || invalid("An ACL has an invalid field.");
-    // The numbers that only a filter may have fail the whole request.
+    // A code that is only valid in a filter fails the whole request.
     let is_filter = |own: &AclCreation| {
         own.resource_pattern_type < LITERAL || own.resource_type.min(own.operation).min(own.permission_type) <= ANY
     };
@@ -175,7 +175,7 @@ pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<Creat
 
 pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<DeleteAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
-    // An ACL goes with the first filter that fits, so the answer is never longer than the list of all.
+    // Each ACL is reported only under the first filter that matches, so the response never lists more ACLs than exist.
     let mut left = cx.world.authorizer().acls.to_vec();
     let found = |filter| {
         admitted.clone().and(check_filter(filter, HIGHEST))?;

@@ -10,11 +10,12 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 const STATIC: &str = "STATIC_BROKER_CONFIG";
-/// Kafka stores these, but lists them only where they are set.
+/// The suffixes of the configs that Kafka stores, but lists only where they are set.
 const UNLISTED: [&str; 3] = [".throttled.rate", ".offload.enable", ".dirs.io.max.bytes.per.second"];
 
-/// A line of `broker_configs.txt`, which has the configs that [`ConfigDefinition::of_brokers`] lacks, as DescribeConfigs
-/// shows them: name, type, default (`_` if it is empty), and `dynamic` if a running broker takes a change.
+/// A broker config from `broker_configs.txt`, which lists those that [`ConfigDefinition::of_brokers`] lacks, as
+/// DescribeConfigs shows them. A line has the name, the type, the default (`_` if empty), and `dynamic` if the config
+/// can change at runtime.
 struct Listed {
     name: &'static str,
     kind: &'static str,
@@ -45,12 +46,13 @@ pub(super) fn definition(name: &str) -> Option<(&'static str, bool)> {
     ALL.get(name).copied()
 }
 
-/// Kafka hides the value of a password, and that of a name which it does not know.
+/// Whether Kafka hides the value of the config, as it does for passwords and unknown names.
 pub(super) fn is_sensitive(name: &str) -> bool {
     definition(name).is_none_or(|(kind, _)| kind == "PASSWORD")
 }
 
-/// What the file of the answering broker would have.
+/// Returns the value that the properties file of the responding broker would have for `name`. `None` if the file would
+/// not set it.
 fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<String> {
     let (broker, setup) = (cx.state.endpoint.broker, cx.world.setup());
     match name {
@@ -65,14 +67,15 @@ fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<Strin
         "authorizer.class.name" => cx
             .permissions()
             .map(|_| "org.apache.kafka.metadata.authorizer.StandardAuthorizer".to_owned()),
-        // A setting of topics or groups with such a name is one of their clients.
+        // A topic or group setting with the same name is a client config, so only settings of the whole run count.
         _ => Setting::find(name)
             .filter(|setting| setting.scope() == Scope::Run)
             .and_then(|setting| Some(setting.read(setup)).filter(|value| *value != setting.default())),
     }
 }
 
-/// The configs of the answering broker, whose id is `id`. Without an id, those that were set for all brokers.
+/// Returns the configs of the responding broker, whose id is `id`. If `id` is empty, returns the dynamic cluster-wide
+/// defaults.
 pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<DescribedConfig> {
     let setup = cx.world.setup();
     let mut configs = ConfigSources { image, setup }.of_broker(id);
@@ -123,7 +126,8 @@ pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<Describe
     configs
 }
 
-/// Checks the new values for the answering broker, or for all if `id` is empty. The controller checks the rest.
+/// Validates config changes for the responding broker, or for the cluster-wide defaults if `id` is empty. The
+/// controller does the remaining checks.
 pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), Outcome> {
     let set = changes.iter().filter(|(_, change)| *change != ConfigChange::Delete);
     let those = |is_wrong: &dyn Fn(&str) -> bool| {

@@ -8,7 +8,8 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::AdminApi;
 use std::collections::BTreeSet;
 
-/// The numbers of `ConfigResource.Type`. Partitura has no loggers and no metrics of clients.
+/// The code of `ConfigResource.Type` for topics. Of the types below, Partitura has no broker loggers and no client
+/// metrics.
 pub(super) const TOPIC: i8 = 2;
 pub(super) const BROKER: i8 = 4;
 const BROKER_LOGGER: i8 = 8;
@@ -31,9 +32,9 @@ pub(super) fn list(request: ListConfigResourcesRequest, _: &mut Context) -> Call
             .filter_map(|own| own.resource.strip_prefix("groups/"));
         let groups = BTreeSet::from_iter(groups).into_iter().map(|name| (GROUP, text(name)));
         let brokers = (image.brokers.keys()).map(|id| (BROKER, cx.node_id(*id).0.to_string().into()));
-        // This list has the topics that the client may not describe, too.
+        // This list also includes topics that the client is not authorized to describe.
         let topics = cx.world.metadata().topics.values().map(|own| (TOPIC, text(&own.name)));
-        // Version 0 lists only the metrics of clients.
+        // Version 0 lists only client metrics resources.
         let is_wanted = |kind: &i8| cx.version > 0 && (types.is_empty() || types.contains(kind));
         let wanted = groups.chain(brokers).chain(topics).filter(|(kind, _)| is_wanted(kind));
         let resource = |(kind, name)| {

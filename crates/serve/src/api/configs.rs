@@ -23,7 +23,8 @@ use partitura_engine::wire::{
 };
 use std::sync::Arc;
 
-/// The controller refuses the resource of any other type.
+/// Returns the engine's name for a config resource, such as `topics/orders`. Other types become `unknown/`, which the
+/// controller rejects.
 fn resource(kind: i8, name: &str) -> Arc<str> {
     let kind = match kind {
         TOPIC => "topics",
@@ -34,7 +35,7 @@ fn resource(kind: i8, name: &str) -> Arc<str> {
     format!("{kind}/{name}").into()
 }
 
-/// The number of a `ConfigSource`.
+/// Returns the wire code of a `ConfigSource`, given its name.
 pub(super) fn source_code(source: &str) -> i8 {
     match source {
         "DYNAMIC_TOPIC_CONFIG" => 1,
@@ -54,7 +55,8 @@ pub(super) fn topic_configs(topic: &str, image: &MetadataImage, cx: &Context) ->
     .of_topic(topic, &cx.node_id(cx.state.endpoint.broker).0.to_string())
 }
 
-/// Checks that a name is that of the answering broker, or empty for all. `expected` follows the id in the message.
+/// Checks that `name` is the id of the responding broker, or empty for all brokers. `subject` and `expected` go into
+/// the error messages.
 fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) -> Result<(), Outcome> {
     let own = cx.node_id(cx.state.endpoint.broker).0;
     match name.parse::<i32>() {
@@ -98,7 +100,7 @@ fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Resu
 
 pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> Call<DescribeConfigsResponse> {
     request.resources.truncate(ServeLimits::PARTS_OF_REQUEST);
-    // A broker has many configs, so one request does not get them more than a few times.
+    // A broker has many configs, so one request may describe at most 16 broker resources.
     let mut brokers = 0;
     request.resources.retain(|own| {
         brokers += usize::from(own.resource_type == BROKER);
@@ -169,7 +171,7 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
         )
 }
 
-/// The description of the setting that stands for a config.
+/// Returns the documentation of a config, taken from the matching setting of the simulator.
 fn documentation(name: &str) -> StrBytes {
     let of_topic = ConfigDefinition::from_synonym(name).map_or(name, |own| own.name);
     let names = [
@@ -178,7 +180,7 @@ fn documentation(name: &str) -> StrBytes {
         of_topic.to_owned(),
         format!("group.{name}"),
     ];
-    // Clients have other configs with these names.
+    // The settings with these names are client configs, not the broker configs of the same name.
     let of_clients = [Setting::REQUEST_TIMEOUT_MS.name, Setting::FETCH_MAX_BYTES.name];
     let setting = names.iter().find_map(|name| Setting::find(name));
     let about = setting
@@ -189,10 +191,11 @@ fn documentation(name: &str) -> StrBytes {
         .into()
 }
 
-/// The type and the name of a resource, and the name, the operation and the value of each of its changes.
+/// The requested changes to one resource: its type, its name, and the name, operation and value of each config.
 type Wanted<'r> = (i8, &'r str, Vec<(&'r str, i8, Option<&'r str>)>);
 
-/// The checks of the broker that gets the request (`ConfigAdminManager.preprocess`).
+/// Validates the changes to one resource as the receiving broker does (`ConfigAdminManager.preprocess`), and builds the
+/// request for the controller.
 fn alteration((kind, name, configs): &Wanted, replaces_all: bool, cx: &Context) -> Change {
     let mut changes = Vec::new();
     if !repeated(configs.iter().map(|(name, ..)| name)).is_empty() {
@@ -202,7 +205,7 @@ fn alteration((kind, name, configs): &Wanted, replaces_all: bool, cx: &Context) 
         let change = match (operation, value) {
             (1, _) => ConfigChange::Delete,
             (_, None) => return Err(invalid(&format!("Null value not supported for : {name}"))),
-            // No client can read it again, and it must not reach the journal.
+            // No client can read a sensitive value back, and it must not reach the journal.
             (0, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
                 ConfigChange::Set("(hidden)".into())
             }

@@ -11,11 +11,11 @@ use regex::{Regex, RegexBuilder};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The most members on one connection. A client has one.
+/// The maximum number of members whose subscriptions are kept per connection. A client has one member.
 const MAX_MEMBERS: usize = 100;
 
-/// The subscriptions of a connection's members, by member id. A member names its topics once, and the coordinator knows
-/// topics by id. So each heartbeat translates the names again, because a topic may have been created since.
+/// The subscriptions of a connection's members, by member id. A member sends its topic names once, but the coordinator
+/// knows topics by id. So each heartbeat resolves the names again, in case a topic has been created since.
 #[derive(Debug, Default)]
 pub(super) struct Subscriptions(BTreeMap<String, Subscribed>);
 
@@ -26,20 +26,21 @@ struct Subscribed {
     told: Arc<[TopicId]>,
 }
 
-/// A pattern that must fit a whole name; `None` for an empty one.
+/// Compiles a regex that must match a whole name. Returns `None` for an empty pattern.
 pub(super) fn whole_match(pattern: &str) -> Result<Option<Regex>, regex::Error> {
     let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(1 << 20).build();
-    // The brackets around it must not make a wrong pattern right.
+    // Compile the bare pattern first, because the added parentheses could make an invalid pattern valid.
     let whole = || build(pattern).and_then(|_| build(&format!("^(?:{pattern})$")));
     (!pattern.is_empty()).then(whole).transpose()
 }
 
-/// The subscribed topics, if the coordinator has to learn them.
+/// Resolves the member's subscription to topic ids. Returns `None` if the coordinator needs no update, and an error for
+/// an invalid regex.
 fn subscription(
     request: &ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
 ) -> Result<Option<Arc<[TopicId]>>, regex::Error> {
-    // A pattern leaves out, in silence, what the client may not describe.
+    // A regex silently skips the topics that the client may not describe.
     let topics = cx.world.metadata().topics.values().map(|topic| &*topic.name);
     let hidden = BTreeSet::from_iter(topics.filter(|name| cx.authorize(AdminApi::DescribeTopics, name).is_err()));
     let (all, member) = (&mut cx.state.subscriptions.0, request.member_id.as_str());
@@ -71,7 +72,8 @@ fn subscription(
     Ok((is_said || has_changed).then_some(ids))
 }
 
-/// What is wrong with the form of a heartbeat (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
+/// Returns the error message for a malformed heartbeat, or `None` if it is valid
+/// (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
 fn mistake(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
     let is_blank = |text: Option<&str>| text.is_some_and(|text| text.trim().is_empty());
     let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
@@ -93,7 +95,8 @@ fn mistake(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
     })
 }
 
-/// Kafka would convert the group while it runs, unless `group.consumer.migration.policy` is `disabled`.
+/// The error message for joining a classic group. Kafka would convert the group online, unless
+/// `group.consumer.migration.policy` is `disabled`.
 const IS_CLASSIC: &str = "The group has members of the classic protocol, and Partitura does not mix the two protocols.";
 
 pub(super) fn heartbeat(

@@ -12,10 +12,10 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::{Decodable, Encodable};
 use partitura_engine::base::{Assignment, Subscription};
 
-/// A later version only adds fields at the end.
+/// The latest `ConsumerProtocol` version that is read and written. Later versions only add fields at the end.
 const VERSION: i16 = 3;
 
-/// Bytes of another form say nothing.
+/// Decodes a version-prefixed `ConsumerProtocol` message. Returns an empty message if the bytes are malformed.
 fn read<M: Decodable + Default>(bytes: &Bytes) -> M {
     let mut bytes = bytes.clone();
     let version = bytes.try_get_i16().ok();
@@ -62,7 +62,8 @@ pub(super) fn assignment(bytes: &Bytes, cx: &Context) -> Assignment {
     }
 }
 
-/// A simulated member has no bytes, so they are made for it.
+/// Returns the serialized subscription: the original bytes for a real member, or newly encoded ones for a simulated
+/// member.
 pub(super) fn subscription_bytes(subscription: &Subscription, cx: &Context) -> Bytes {
     if let Some(bytes) = &subscription.bytes {
         return Bytes::copy_from_slice(bytes);

@@ -1,4 +1,4 @@
-//! What each translation needs: the names and numbers of the wire, and the ids of the engine.
+//! The context of a request, and conversions between the names and numbers on the wire and the ids of the engine.
 
 use super::consumer_group::Subscriptions;
 use super::fetch_session::FetchSessions;
@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use uuid::Uuid;
 
-/// What the translations remember of a connection.
+/// The state that the request handlers keep per connection.
 #[derive(Debug)]
 pub(crate) struct ConnectionState {
     pub(crate) endpoint: Endpoint,
@@ -43,7 +43,7 @@ impl ConnectionState {
 
     pub(super) fn note_client_id(&mut self, id: Option<&str>) {
         if let Some(id) = id.filter(|_| self.client_id.is_empty()) {
-            // The id is printed on a terminal.
+            // The id is printed on a terminal, so drop control characters and limit its length.
             self.client_id = id
                 .chars()
                 .filter(|c| !c.is_control())
@@ -54,7 +54,7 @@ impl ConnectionState {
     }
 }
 
-/// The surroundings of one request, or of its response.
+/// Everything needed to translate one request or its response: the world, the connection's state and the API version.
 pub(crate) struct Context<'a> {
     pub(crate) world: &'a World,
     pub(crate) storage: &'a mut Storage,
@@ -64,7 +64,7 @@ pub(crate) struct Context<'a> {
     pub(crate) version: i16,
 }
 
-/// A partition that no broker knows. It stands for each name that has no id.
+/// A placeholder partition that no broker knows. Every unknown topic or partition in a request maps to it.
 pub(super) const UNKNOWN: PartitionId = TopicId(u16::MAX).partition_at(0);
 
 impl<'a> Context<'a> {
@@ -72,13 +72,13 @@ impl<'a> Context<'a> {
         self.world.metadata().topic(name).map(|(id, _)| id)
     }
 
-    /// The topic with that id, also if it was deleted.
+    /// Returns the topic with this UUID, even if it was deleted. `None` if the UUID is not one of this run.
     pub(super) fn topic_with(&self, uuid: Uuid) -> Option<TopicId> {
         let id = TopicId(uuid.as_u64_pair().1.checked_sub(1)?.try_into().ok()?);
         (self.uuid(id) == uuid).then_some(id)
     }
 
-    /// A topic's id (KIP-516). The next run has other ones, so a client notices that the data is gone.
+    /// Returns the UUID of a topic (KIP-516). Each run has different UUIDs, so a client notices that the data is gone.
     pub(super) fn uuid(&self, topic: TopicId) -> Uuid {
         Uuid::from_u64_pair(self.world.setup().start_ms.cast_unsigned(), u64::from(topic.0) + 1)
     }
@@ -87,7 +87,7 @@ impl<'a> Context<'a> {
         text(self.world.names().topic(topic)).into()
     }
 
-    /// The partition, or [`UNKNOWN`].
+    /// Returns the id of the partition, or [`UNKNOWN`] if it does not exist.
     pub(super) fn partition(&self, topic: Option<TopicId>, index: i32) -> PartitionId {
         let id = topic
             .zip(index.try_into().ok())
@@ -96,7 +96,8 @@ impl<'a> Context<'a> {
             .unwrap_or(UNKNOWN)
     }
 
-    /// This broker's replica of a partition.
+    /// Returns the responding broker's replica of a partition. Fails if the partition is unknown or the broker does not
+    /// host it.
     pub(super) fn replica(&self, topic: &str, index: i32) -> Result<&'a Replica, ErrorCode> {
         let broker = self.world.broker_of(self.state.endpoint.broker);
         match self.partition(self.topic(topic), index) {
@@ -105,7 +106,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The existing ones of these partitions, ascending.
+    /// Returns the ids of the listed partitions that exist, sorted and without duplicates.
     pub(super) fn partitions<'p>(
         &self,
         topics: impl Iterator<Item = (Option<TopicId>, &'p Vec<i32>)>,
@@ -117,7 +118,7 @@ impl<'a> Context<'a> {
         known
     }
 
-    /// A group that the answering broker coordinates, if the client may describe it.
+    /// Returns the group, if the responding broker coordinates it and the client may describe it.
     pub(super) fn group(&self, id: &str) -> Option<&'a Group> {
         self.authorize(AdminApi::DescribeGroups, id).ok()?;
         self.world
@@ -134,7 +135,8 @@ impl<'a> Context<'a> {
         brokers.iter().map(|broker| self.node_id(*broker)).collect()
     }
 
-    /// An id without a broker becomes one that the controller does not know.
+    /// Converts node ids from the wire to the engine's broker ids. An unknown id becomes one that the controller does
+    /// not know.
     pub(super) fn brokers(&self, ids: &[messages::BrokerId]) -> Vec<BrokerId> {
         let find = |id: u32| self.world.setup().broker_ids.find(id, Limits::MAX_BROKERS);
         ids.iter()
@@ -150,7 +152,7 @@ impl<'a> Context<'a> {
         i32::from(self.state.endpoint.first_port) + i32::from(broker.0) - 1
     }
 
-    /// A timestamp in ms since 1970; -1 for none.
+    /// Converts a simulated timestamp to ms since the Unix epoch, or to -1 for `None`.
     pub(super) fn millis(&self, timestamp: Option<Timestamp>) -> i64 {
         timestamp.map_or(-1, |us| self.world.setup().start_ms + us.div_euclid(1_000))
     }
@@ -168,7 +170,7 @@ pub(super) fn micros(millis: i32) -> Micros {
     Micros::try_from(millis).unwrap_or(0) * 1_000
 }
 
-/// An epoch or a generation. A negative one stands for none.
+/// Converts a number from the wire, such as an epoch or a generation. A negative one becomes `None`.
 pub(super) fn optional(number: i32) -> Option<u32> {
     number.try_into().ok()
 }
@@ -181,7 +183,7 @@ pub(super) fn code<T>(result: &Result<T, ErrorCode>) -> i16 {
     result.as_ref().err().map_or(0, |error| *error as i16)
 }
 
-/// The indexes of these partitions, by topic.
+/// Groups the indexes of these partitions by topic.
 pub(super) fn by_topic(partitions: &[PartitionId]) -> BTreeMap<TopicId, Vec<i32>> {
     let mut topics: BTreeMap<TopicId, Vec<i32>> = BTreeMap::new();
     for partition in partitions {

@@ -16,7 +16,7 @@ use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{ErrorCode, NodeId, PartitionId};
 use partitura_engine::wire::{AdminApi, ExternalRequest, GroupDescription, MemberDescription, ResourceType};
 
-/// The brokers know no addresses of clients.
+/// The host reported for every group member, because the simulated brokers do not know client addresses.
 pub(super) const CLIENT_HOST: &str = "/127.0.0.1";
 
 pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGroupsResponse> {
@@ -45,7 +45,8 @@ pub(super) fn describing(groups: &[GroupId]) -> Vec<ExternalRequest> {
         .collect()
 }
 
-/// Each request finds only the groups of its own type.
+/// Turns a group whose type is not `kind` into `GroupIdNotFound`, because each describe API finds only its own type of
+/// group.
 fn of_type(found: Result<Box<GroupDescription>, ErrorCode>, kind: &str) -> Result<Box<GroupDescription>, ErrorCode> {
     found.and_then(|group| {
         (group.group_type() == kind)
@@ -61,9 +62,9 @@ pub(super) fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
     }
 }
 
-/// The message for a group that is not of that kind, or does not exist.
+/// Returns the error message for a group that does not exist or is not of type `kind`.
 fn not_found(group: &str, kind: &str, exists: bool) -> StrBytes {
-    // A text on the wire is short.
+    // Truncate the group id, because strings on the wire have a length limit.
     match exists {
         true => format!("Group {group:.1000} is not a {kind} group.").into(),
         false => format!("Group {group:.1000} not found.").into(),
@@ -83,7 +84,7 @@ pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) 
                     ResourceType::Group,
                     &group.group,
                 )),
-                // The error came with version 6 (KIP-1043).
+                // Before version 6, an unknown group is reported as Dead without an error (KIP-1043).
                 Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
                 Err(error @ ErrorCode::GroupIdNotFound) => described
                     .with_group_state("Dead".into())
@@ -96,7 +97,8 @@ pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) 
     })
 }
 
-/// Only a stable group shows its assignor and its assignments.
+/// Fills in the description of a classic group. The assignor and the subscriptions are reported only while the group is
+/// stable.
 fn classic(group: &GroupDescription, mut described: DescribedGroup, cx: &Context) -> DescribedGroup {
     let assignor = group.assignor.as_deref().filter(|_| group.state == "Stable");
     for member in &group.members {
@@ -134,7 +136,8 @@ fn has_hidden_topic(group: &GroupDescription, cx: &Context) -> bool {
     })
 }
 
-/// A consumer group or a share group, if the client may see all of it. Else the error, with its message.
+/// Returns the consumer group or share group, if it is of type `kind` and the client may describe all its assigned
+/// topics. Otherwise returns the error code and message.
 pub(super) fn visible(
     found: Result<Box<GroupDescription>, ErrorCode>,
     id: &str,

@@ -16,7 +16,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::log::{Marker, TransactionMetadata, TransactionState};
 use partitura_engine::wire::{AdminApi, ExternalRequest, WriteMarkersRequest, check_topic_name};
 
-/// The states that Kafka has besides those of the engine. They pass too quickly to be seen.
+/// The transaction states that Kafka has and the engine lacks. They are too short-lived to be observed.
 const PASSING_STATES: [&str; 2] = ["Dead", "PrepareEpochFence"];
 
 fn producers_of(topic: &str, index: i32, cx: &Context) -> Result<Vec<producers::ProducerState>, ErrorCode> {

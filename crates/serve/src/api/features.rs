@@ -13,10 +13,10 @@ use partitura_engine::wire::{AdminApi, AdminRefusal, ExternalRequest, Feature, F
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-/// The offered requests, without the features.
+/// Returns an ApiVersions response with the supported APIs, but without the features.
 pub(super) fn versions() -> ApiVersionsResponse {
     let range = |(key, versions): (ApiKey, RangeInclusive<i16>)| {
-        // Older librdkafka compresses only for a broker that names Produce version 0.
+        // Older librdkafka compresses only if the broker advertises Produce version 0.
         let least = if key == ApiKey::Produce { 0 } else { *versions.start() };
         ApiVersion::default()
             .with_api_key(key as i16)
@@ -26,7 +26,7 @@ pub(super) fn versions() -> ApiVersionsResponse {
     ApiVersionsResponse::default().with_api_keys(offered_versions().into_iter().map(range).collect())
 }
 
-/// Whether a client may have this as its name or its version (KIP-511).
+/// Whether `text` is a valid client software name or version (KIP-511).
 fn is_label(text: &str) -> bool {
     let is_plain = |sign: char| sign.is_ascii_alphanumeric();
     text.starts_with(is_plain) && text.ends_with(is_plain) && text.chars().all(|c| is_plain(c) || "-.".contains(c))
@@ -59,12 +59,13 @@ pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Cal
     })
 }
 
-/// One request for each type of update. The controller checks them again when they arrive.
+/// Validates the feature updates, and returns one forwarded request per upgrade type. The controller validates them
+/// again on arrival.
 fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<ExternalRequest>, AdminRefusal> {
     cx.authorize(AdminApi::UpdateFeatures, "")?;
     let mut by_type: BTreeMap<usize, BTreeMap<String, u8>> = BTreeMap::new();
     for update in &request.feature_updates {
-        // The numbers of the types begin at 1.
+        // The wire codes of the upgrade types begin at 1.
         let number = if cx.version == 0 {
             1 + i8::from(update.allow_downgrade)
         } else {

@@ -43,9 +43,9 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
         .iter_mut()
         .map(|own| ((&own.topic, own.topic_id), &mut own.partitions));
     keep_last_of_all(lists, |own| own.partition);
-    // Only a follower names a replica, and no real client is one.
+    // Only a follower sets a replica id, and a real client is never a follower.
     let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
-    // The session of an earlier connection is unlikely to have this id.
+    // Derive the id from the time, so that it is unlikely to match a session of an earlier connection.
     let fresh_id = (cx.world.now() % i32::MAX as u64) as i32;
     let session = match cx.state.fetch_sessions.complete(&mut request, fresh_id) {
         Ok(id) => id,
@@ -153,7 +153,8 @@ fn partition_data(
         .with_records(Some(records.into())))
 }
 
-/// The first version of ListOffsets that has this timestamp. The negative ones have meanings of their own.
+/// Returns the first ListOffsets version that supports this timestamp. Negative timestamps are sentinels, such as -1
+/// for the latest offset.
 fn first_version_with(timestamp: i64) -> i16 {
     match timestamp {
         -2.. => 1,

@@ -1,6 +1,6 @@
-//! Fetch sessions (KIP-227, `FetchManager`): a client names only the partitions that have changed, and gets only those
-//! with news. The broker always sees the whole request. A session ends with its connection, and a client then opens
-//! another one, as it does when Kafka has evicted it.
+//! Incremental fetch sessions (KIP-227, `FetchManager`): a client lists only the partitions that have changed, and gets
+//! only those with updates. The simulated broker always sees the full request. A session ends with its connection, and
+//! the client then opens a new one, as it does after Kafka evicts a session.
 
 use super::context::text;
 use kafka_protocol::ResponseError;
@@ -10,15 +10,16 @@ use kafka_protocol::messages::{FetchRequest, FetchResponse, TopicName};
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
-/// The epochs that open a session, and that close one.
+/// The session epoch that opens a fetch session. `FINAL_EPOCH` closes one.
 const INITIAL_EPOCH: i32 = 0;
 const FINAL_EPOCH: i32 = -1;
-/// The most sessions of a connection, and the most partitions in all of them. Beyond that, a client gets none.
+/// The maximum number of fetch sessions per connection. `MAX_PARTITIONS` limits their partitions in total. Beyond
+/// either, a client gets no session.
 const MAX_SESSIONS: usize = 16;
 const MAX_PARTITIONS: usize = 1_000;
 const LONGEST_TOPIC_NAME: usize = 249;
 
-/// A topic by its name or, from version 13 on, by its id; and the number of a partition.
+/// A partition in a fetch session: the topic name or, from version 13 on, the topic id, and the partition index.
 type Key = (TopicName, Uuid, i32);
 
 /// The sessions of one connection, by their ids.
@@ -35,14 +36,16 @@ struct Session {
 #[derive(Debug, Default)]
 struct Cached {
     wanted: FetchPartition,
-    /// The high watermark and the log start offset that the client knows.
+    /// The high watermark and the log start offset last sent to the client.
     told: Option<(i64, i64)>,
-    /// The partition's place in the order of reading. One that has had records goes to the end, so that none starves.
+    /// The partition's sort key in the fetch order. A partition that returned records moves to the end, so that none
+    /// starves.
     turn: u64,
 }
 
 impl FetchSessions {
-    /// Makes a request whole. Returns the id of its session, or 0 without one. A new one gets an id near `fresh_id`.
+    /// Expands an incremental fetch request to all partitions of its session. Returns the session id, or 0 for a fetch
+    /// without a session. A new session gets an id near `fresh_id`.
     ///
     /// # Errors
     /// Kafka's error for an unknown session or a wrong epoch.
@@ -89,7 +92,8 @@ impl FetchSessions {
                 .all(|topic| topic.topic.len() <= LONGEST_TOPIC_NAME)
     }
 
-    /// Notes what a response tells. Unless it is the first of its session, only the partitions with news stay in it.
+    /// Caches the offsets in a fetch response, and removes the unchanged partitions from it unless it is the first
+    /// response of the session.
     pub(super) fn shorten(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
         let Some(session) = self.0.get_mut(&id) else {
             // The client has closed the session while this fetch waited, and wants nothing more.
@@ -140,7 +144,7 @@ impl Session {
         }
     }
 
-    /// All its partitions, in the order of reading.
+    /// Returns all partitions of the session in fetch order, grouped into topics.
     fn topics(&self) -> Vec<FetchTopic> {
         let mut all = Vec::from_iter(&self.partitions);
         all.sort_by_key(|(_, cached)| cached.turn);
@@ -154,7 +158,8 @@ impl Session {
         topics.collect()
     }
 
-    /// Returns whether the client must get this (`CachedPartition.maybeUpdateResponseData`).
+    /// Updates the cached offsets of a partition, and returns whether the response must include it
+    /// (`CachedPartition.maybeUpdateResponseData`).
     fn tell(&mut self, key: &Key, data: &PartitionData) -> bool {
         let Some(cached) = self.partitions.get_mut(key) else {
             return true;

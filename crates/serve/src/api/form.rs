@@ -1,4 +1,4 @@
-//! What Kafka checks in the form of a request, before it looks at the cluster (`KafkaApis`, `ControllerApis`).
+//! The request validation that Kafka does before it looks at the cluster state (`KafkaApis`, `ControllerApis`).
 
 use super::topics::{forwarded, outcome};
 use super::{Call, Context};
@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 /// An error code and its message. The code of a success is 0.
 pub(super) type Outcome = (i16, Option<StrBytes>);
 
-/// One change that an administrator asks for, or why it does not get to the controller.
+/// One change in an admin request: the request to forward to the controller, or the error that rejects it first.
 pub(super) type Change = Result<ForwardedRequest, Outcome>;
 
 pub(super) fn refusal(error: ResponseError, message: &str) -> Outcome {
-    // A message can quote the request, and a text on the wire is short.
+    // A message can quote the request, and strings on the wire have a length limit.
     let short = &message[..message.floor_char_boundary(1_000)];
     (error.code(), Some(short.to_owned().into()))
 }
@@ -28,7 +28,8 @@ pub(super) fn outcome_of(refused: AdminRefusal) -> Outcome {
     (refused.error as i16, refused.message.map(short))
 }
 
-/// The controller drops a request whose time is over, and one without a timeout has no time at all.
+/// Fails with `REQUEST_TIMED_OUT` if the timeout is not positive, because the controller drops a request whose deadline
+/// has passed.
 pub(super) fn check_timeout(timeout_ms: i32) -> Result<(), Outcome> {
     match timeout_ms {
         1.. => Ok(()),
@@ -36,7 +37,8 @@ pub(super) fn check_timeout(timeout_ms: i32) -> Result<(), Outcome> {
     }
 }
 
-/// Forwards the changes that are not refused yet. `answer` gets the outcomes of all, in their order.
+/// Forwards the valid changes to the controller. `answer` gets the outcomes of all changes, including the rejected
+/// ones, in order.
 pub(super) fn forward_all<R>(
     changes: impl IntoIterator<Item = Change>,
     validate_only: bool,
@@ -53,7 +55,7 @@ pub(super) fn forward_all<R>(
     })
 }
 
-/// The keys that come more than once.
+/// Returns the keys that occur more than once.
 pub(super) fn repeated<K: Ord + Clone>(keys: impl IntoIterator<Item = K>) -> BTreeSet<K> {
     let mut seen = BTreeSet::new();
     keys.into_iter().filter(|key| !seen.insert(key.clone())).collect()
@@ -67,7 +69,8 @@ pub(super) fn keep_last<T, K: Ord + Clone>(items: &mut Vec<T>, key: impl Fn(&T) 
         .collect()
 }
 
-/// Keeps the last item with each key among the partitions of some topics. A topic can come more than once, too.
+/// Removes duplicate partitions from per-topic lists, keeping the last of each, even if a topic is listed more than
+/// once. Returns the duplicated pairs of topic and key.
 pub(super) fn keep_last_of_all<'a, N: Ord + Clone, T: 'a, K: Ord + Clone>(
     topics: impl IntoIterator<Item = (N, &'a mut Vec<T>), IntoIter: DoubleEndedIterator>,
     key: impl Fn(&T) -> K,

@@ -48,7 +48,8 @@ pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call
     })
 }
 
-/// A broker has one folder, so a replica is where it should be, or cannot get there.
+/// Handles AlterReplicaLogDirs. A broker has one log directory, so nothing moves: naming it succeeds, and any other
+/// path fails.
 pub(super) fn alter(mut request: AlterReplicaLogDirsRequest, _: &mut Context) -> Call<AlterReplicaLogDirsResponse> {
     let topics = request.dirs.iter_mut().flat_map(|dir| &mut dir.topics);
     keep_last_of_all(topics.map(|own| (&own.name, &mut own.partitions)), |index| *index);

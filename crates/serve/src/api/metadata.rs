@@ -42,7 +42,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
         });
         return Call::answered(MetadataResponse::default().with_topics(refused.collect()));
     }
-    // With one id in a request, Kafka overlooks the topics that have only a name.
+    // If any topic in the request has an id, Kafka ignores the topics that have only a name.
     let has_ids = wanted.iter().flatten().any(has_id);
     let mut seen = BTreeSet::new();
     wanted.iter_mut().for_each(|topics| {
@@ -119,7 +119,8 @@ fn unfenced(image: &MetadataImage) -> impl Iterator<Item = BrokerId> {
         .map(|(id, _)| *id)
 }
 
-/// Clients cannot reach a KRaft controller, so they get a broker that forwards to it. Kafka picks any.
+/// Returns the controller id to report. Clients cannot reach a KRaft controller, so they get a broker that forwards to
+/// it. Kafka picks any broker; here the responding one is preferred.
 fn controller_id(image: &MetadataImage, cx: &Context) -> messages::BrokerId {
     let broker = unfenced(image).min_by_key(|id| *id != cx.state.endpoint.broker);
     broker.map_or((-1).into(), |id| cx.node_id(id))
@@ -131,7 +132,8 @@ fn cluster_id(cx: &Context) -> StrBytes {
         .into()
 }
 
-/// A client that may not describe the cluster learns of no operation on it.
+/// Returns the bit field of authorized operations on the cluster, if requested. A client that may not describe the
+/// cluster gets 0.
 fn on_cluster(is_asked: bool, cx: &Context) -> i32 {
     if is_asked && cx.authorize(AdminApi::DescribeAcls, "").is_err() {
         return 0;
@@ -139,7 +141,8 @@ fn on_cluster(is_asked: bool, cx: &Context) -> i32 {
     cx.operations(is_asked, ResourceType::Cluster, Acl::CLUSTER)
 }
 
-/// The error for a topic that is not in the broker's answer. Without the right, a client does not learn if it exists.
+/// Returns the error code for a topic that is missing from the broker's metadata. Without permission to describe the
+/// topic, a client does not learn whether it exists.
 fn missing_topic(name: &str, image: &MetadataImage, cx: &Context) -> i16 {
     if image.is_unauthorized(name) || cx.authorize(AdminApi::DescribeTopics, name).is_err() {
         return ErrorCode::TopicAuthorizationFailed as i16;
@@ -203,10 +206,11 @@ fn known_topic(id: TopicId, image: &MetadataImage, cx: &Context) -> MetadataResp
         )
 }
 
-/// `max.request.partition.size.limit`.
+/// The maximum number of partitions in a DescribeTopicPartitions response (`max.request.partition.size.limit`).
 const MAX_DESCRIBED: i32 = 2_000;
 
-/// A response that is full has a cursor, with which the client asks for the rest (KIP-966).
+/// Handles DescribeTopicPartitions. A full response has a cursor, with which the client requests the next page
+/// (KIP-966).
 pub(super) fn describe_topic_partitions(
     request: DescribeTopicPartitionsRequest,
     _: &mut Context,

@@ -3,7 +3,7 @@
 // All translations take their request by value, so that they fit into one table.
 #![expect(clippy::needless_pass_by_value)]
 
-/// Takes the next response of the broker, which must be of that kind.
+/// Takes the broker's next response. Returns an error from the enclosing function if it is not of the API `$api`.
 macro_rules! next {
     ($responses:ident, $api:ident) => {
         match $responses.next() {
@@ -57,16 +57,18 @@ use std::ops::RangeInclusive;
 
 /// The broker's responses to the requests of one call, in their order.
 pub(crate) type Responses = std::vec::IntoIter<ResponseBody>;
-/// Makes the response for the client. By default that is its frame.
+/// A callback that builds the client's response from the broker's responses. By default the result is the encoded
+/// frame.
 pub(crate) type Answer<R = Bytes> = Box<dyn FnOnce(Responses, &mut Context) -> Result<R, String>>;
 
-/// A request of a client, as requests for its broker.
+/// A translated client request: the requests for the simulated broker, and the callback that builds the response.
 pub(crate) struct Call<R = Bytes> {
     pub(crate) requests: Vec<ExternalRequest>,
     pub(crate) answer: Answer<R>,
-    /// The reason to close the connection after the requests, for a write that has no response to carry its error.
+    /// The reason to close the connection after the requests are sent, as when an `acks=0` write has no response to
+    /// carry its error.
     pub(crate) then_close: Option<String>,
-    /// The error that a test has ordered for it.
+    /// The error that a test has asked to inject into this request.
     pub(crate) injected: Option<InjectedError>,
 }
 
@@ -76,7 +78,7 @@ impl<R> Call<R> {
         answer: impl FnOnce(Responses, &mut Context) -> Result<R, String> + 'static,
     ) -> Self {
         let mut requests = Vec::from_iter(requests);
-        // Even an answer that needs no broker waits for it, so a silent broker is silent.
+        // Even a response that needs no broker waits for one, so that an unresponsive broker answers nothing.
         if requests.is_empty() {
             requests.push(ExternalRequest::ApiVersions);
         }
@@ -96,7 +98,7 @@ impl<R> Call<R> {
         Self::new([], |_, _| Ok(response))
     }
 
-    /// A call that closes its connection. Kafka has no error of its own for such a request.
+    /// Returns a call that closes the connection, for a request for which Kafka has no error code.
     fn closing(why: String) -> Self {
         Self {
             requests: Vec::new(),
@@ -106,7 +108,7 @@ impl<R> Call<R> {
         }
     }
 
-    /// A call that the broker's metadata answers.
+    /// Returns a call whose response is built from the broker's metadata image.
     fn from_image(answer: impl FnOnce(&MetadataImage, &Context) -> R + 'static) -> Self {
         Self::new([ExternalRequest::Metadata], |mut responses, cx| {
             let image = next!(responses, Metadata);
@@ -117,7 +119,7 @@ impl<R> Call<R> {
 
 macro_rules! apis {
     ($($key:ident $versions:expr => $translate:path,)*) => {
-        /// The requests that the server takes, with their versions.
+        /// Returns the APIs that the server supports, each with its range of versions.
         pub fn offered_versions() -> Vec<(ApiKey, RangeInclusive<i16>)> {
             vec![$((ApiKey::$key, $versions),)*]
         }
@@ -195,10 +197,10 @@ apis! {
     DescribeTopicPartitions 0..=0 => metadata::describe_topic_partitions,
 }
 
-/// Translates a frame without its size.
+/// Decodes a request frame, given without its size prefix, and translates it for the simulated broker.
 ///
 /// # Errors
-/// Why the frame is no request that the server takes.
+/// The reason why the server does not accept the frame.
 pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, String> {
     if cx.state.authentication.awaits_bare_message() {
         (cx.state.authentication).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
@@ -223,7 +225,7 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, Stri
     match call {
         Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
         Some(Ok(mut call)) => {
-            // Only the translation of Metadata knows which topics it names.
+            // Metadata picks its own injected error, because only its translation knows which topics the request names.
             if key != ApiKey::Metadata {
                 let image = cx.world.metadata();
                 let is_for = |error: &InjectedError| call.requests.iter().any(|own| error.is_for(own, image));

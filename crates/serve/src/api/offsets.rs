@@ -16,11 +16,12 @@ use kafka_protocol::messages::{
 use partitura_engine::base::{ErrorCode, OffsetAndMetadata, PartitionId};
 use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 
-/// The offsets of a commit that get to the coordinator.
+/// Collects the valid offsets of a client's commit into requests for the coordinator.
 pub(super) struct Committing {
     /// The offsets of each request. A broker answers with one error for all of them.
     requests: Vec<Vec<(PartitionId, OffsetAndMetadata)>>,
-    /// With an authorizer each topic is a request of its own, because a client may read one and not the other.
+    /// Whether each topic gets its own request. With an authorizer it must, because a client may have READ on only some
+    /// topics.
     is_by_topic: bool,
 }
 
@@ -31,14 +32,14 @@ impl Committing {
         Self { requests, is_by_topic }
     }
 
-    /// Comes before the offsets of each topic.
+    /// Starts the next topic. Call it before adding that topic's offsets.
     pub(super) fn begin_topic(&mut self) {
         if self.is_by_topic {
             self.requests.push(Vec::new());
         }
     }
 
-    /// The commits, each with the other fields of this one.
+    /// Returns the commit requests. Each takes all fields except the offsets from `commit`.
     pub(super) fn into_requests(
         self,
         commit: wire::OffsetCommitRequest,
@@ -50,7 +51,7 @@ impl Committing {
         })
     }
 
-    /// Adds an offset and returns 0, or returns the error of its partition.
+    /// Adds an offset and returns 0. For an unknown partition or oversized metadata, returns the error code instead.
     pub(super) fn add(&mut self, partition: PartitionId, offset: i64, epoch: i32, metadata: Option<&str>) -> i16 {
         let committed = OffsetAndMetadata {
             offset: offset.cast_unsigned(),
@@ -98,7 +99,7 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
         generation: optional(request.generation_id_or_member_epoch),
         offsets: Vec::new(),
     };
-    // Only version 9 has the epoch of a member of KIP-848.
+    // A member of a KIP-848 group needs version 9, the first that carries the member epoch.
     let is_too_old = cx.version < 9
         && (cx.group(&request.group_id)).is_some_and(|group| {
             group.uses_consumer_protocol() && group.members().any(|(_, id, _)| *id == commit.member)
@@ -243,7 +244,8 @@ fn in_old_form(topic: OffsetFetchResponseTopics) -> OffsetFetchResponseTopic {
         .with_partitions(partitions.collect())
 }
 
-/// Each topic is a request of its own, because a member may read one and not the other.
+/// Handles OffsetDelete. Each topic goes to the coordinator in its own request, because the group may be subscribed to
+/// only some of them.
 pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<OffsetDeleteResponse> {
     let ids: Vec<Vec<PartitionId>> = request
         .topics

@@ -1,4 +1,4 @@
-//! Produce.
+//! Translates Produce requests.
 
 use super::context::{UNKNOWN, micros, shared};
 use super::{Call, Context};
@@ -89,7 +89,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
                 .record_errors
                 .iter()
                 .filter(|(partition, _)| *partition == own.partition);
-            // A timestamp is the only other reason to refuse single records, and it has an error of its own.
+            // The only other per-record error is an invalid timestamp, which has its own error code. So `InvalidRecord`
+            // means a missing key.
             let name = || {
                 format!(
                     "{}-{}",
@@ -126,7 +127,7 @@ fn add(
                 "A transactional batch needs a transactional id.",
             ));
         }
-        // Version 12 is for clients that speak `transaction.version` 2 (KIP-890).
+        // Clients use version 12 only if they support `transaction.version` 2 (KIP-890).
         (Some(sequence), Some(id)) => Some(Box::new(Transactional {
             id: shared(id),
             producer_id: sequence.producer_id,

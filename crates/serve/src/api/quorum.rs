@@ -9,7 +9,7 @@ use partitura_engine::wire::AdminApi;
 
 const METADATA_TOPIC: &str = "__cluster_metadata";
 
-/// No client can reach a controller, so the response names no listeners.
+/// Handles DescribeQuorum. No client can reach a controller, so the response lists no listeners.
 pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Call<DescribeQuorumResponse> {
     Call::new([], move |_, cx| {
         let response = DescribeQuorumResponse::default();

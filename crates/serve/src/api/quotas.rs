@@ -13,9 +13,9 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::{AdminApi, AdminRefusal, ConfigChange, ForwardedRequest, MetadataImage};
 use std::collections::BTreeSet;
 
-/// The types of entities: on the wire, and in a resource.
+/// The quota entity types, each with its name on the wire and its name in the engine's config resources.
 const TYPES: [(&str, &str); 3] = [("user", "users"), ("client-id", "clients"), ("ip", "ips")];
-/// The ways in which a filter fits a name.
+/// The match type of a quota filter that selects one entity by name.
 const EXACT: i8 = 0;
 const DEFAULT: i8 = 1;
 const ANY: i8 = 2;
@@ -24,7 +24,8 @@ fn invalid<T>(why: impl Into<String>) -> Result<T, AdminRefusal> {
     Err(AdminRefusal::new(ErrorCode::InvalidRequest, why))
 }
 
-/// Checks that the types are known, different, and fit together.
+/// Checks that the entity types are known and distinct, and that `ip` is not combined with another. `unknown` is the
+/// error for an unknown type.
 fn check_types<'t>(types: impl Iterator<Item = &'t str>, unknown: ErrorCode) -> Result<(), AdminRefusal> {
     let mut seen = BTreeSet::new();
     for kind in types {
@@ -45,7 +46,8 @@ fn check_types<'t>(types: impl Iterator<Item = &'t str>, unknown: ErrorCode) -> 
     }
 }
 
-/// The entities of a resource; `None` if it has no quotas. The default has no name.
+/// Parses a config resource such as `users/a/clients/b` into quota entities. A default entity has no name. `None` for
+/// other resources, such as topics.
 fn entities(resource: &str) -> Option<Vec<described::EntityData>> {
     let parts: Vec<&str> = resource.split('/').collect();
     let entity = |[kind, name]: &[&str; 2]| {
@@ -139,7 +141,7 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     {
         return invalid(format!("The key {} is no quota, or is there twice.", op.key));
     }
-    // These are whole numbers in Kafka, although the wire has a double.
+    // These quotas are integers in Kafka, although they are doubles on the wire.
     let is_wrong = |op: &asked::OpData| match op.key.as_str() {
         _ if op.remove => false,
         "connection_creation_rate" => op.value.fract() != 0.0 || op.value > i32::MAX.into(),

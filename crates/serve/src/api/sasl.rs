@@ -21,7 +21,7 @@ pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> Call
     )
 }
 
-/// `connections.max.reauth.ms`; 0 for a session without an end.
+/// Returns the lifetime of a SASL session (`connections.max.reauth.ms`), or 0 if sessions never expire.
 fn session_us(cx: &Context) -> Micros {
     cx.world.setup().broker.max_reauth_us
 }
@@ -50,7 +50,8 @@ pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -
     })
 }
 
-/// Answers a message that has no header. Such an answer has no place for an error, so a failure only closes.
+/// Handles a raw SASL token, sent without a Kafka request header. The response cannot carry an error, so a failure just
+/// closes the connection.
 pub(super) fn bare(message: &[u8], cx: &mut Context) -> Call {
     match step(message, cx) {
         Ok(answer) => Call::answered(Bytes::from(

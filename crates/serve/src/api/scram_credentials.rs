@@ -17,7 +17,8 @@ use partitura_engine::wire::{AdminApi, AdminRefusal};
 use std::collections::BTreeMap;
 
 const MAX_ITERATIONS: u32 = 16_384;
-/// The most users, and the longest name or salt. They are in the server's memory.
+/// The maximum number of SCRAM users, which are kept in the server's memory. `LONGEST` limits the bytes of a name or
+/// salt.
 const MAX_USERS: usize = 1_000;
 const LONGEST: usize = 1_000;
 
@@ -64,7 +65,7 @@ pub(super) fn describe(
     })
 }
 
-/// A mechanism's number, and the new credential. Without one, the old one is deleted.
+/// A change to a SCRAM credential: the code of the mechanism, and the new credential or `None` to delete it.
 type Change<'r> = (i8, Option<&'r ScramCredentialUpsertion>);
 
 pub(super) fn alter(

@@ -1,4 +1,5 @@
-//! ShareFetch and ShareAcknowledge (KIP-932). For the broker, the second is a ShareFetch that wants no records.
+//! ShareFetch and ShareAcknowledge (KIP-932). The simulated broker gets a ShareAcknowledge as a ShareFetch that
+//! requests no records.
 
 use super::context::{UNKNOWN, micros, optional, shared};
 use super::share_group::member;
@@ -61,10 +62,10 @@ pub(super) fn acknowledge(request: ShareAcknowledgeRequest, cx: &mut Context) ->
     })
 }
 
-/// The length of a UUID as text.
+/// The maximum length of a member id, which is that of a UUID as text.
 const LONGEST_MEMBER_ID: usize = 36;
 
-/// A response names no new leader and no epoch. The client asks for metadata.
+/// The leader id and epoch that give no hint of the current leader, so that the client refreshes its metadata.
 const NO_LEADER: (i32, i32) = (-1, -1);
 
 fn exchange<R: 'static>(
@@ -105,7 +106,8 @@ fn exchange<R: 'static>(
     })
 }
 
-/// The request for the broker, and the results that need none.
+/// Validates a ShareFetch and advances its share session. Returns the request for the broker, and the partition results
+/// known so far.
 fn for_broker(
     request: &ShareFetchRequest,
     is_fetch: bool,
@@ -177,8 +179,8 @@ fn find((topic, index): Key, cx: &Context) -> Result<PartitionId, ResponseError>
     }
 }
 
-/// A batch has one type for all its offsets, or one for each. Batches ascend
-/// (`KafkaApis.validateAcknowledgementBatches`).
+/// Validates and converts acknowledgement batches. They must ascend, and have one type for all offsets or one per
+/// offset (`KafkaApis.validateAcknowledgementBatches`).
 fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::AcknowledgementBatch>, ResponseError> {
     let mut all: Vec<wire::AcknowledgementBatch> = Vec::new();
     for batch in batches {
@@ -194,7 +196,8 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
             let kind = match run[0] {
                 1 => AcknowledgeType::Accept,
                 2 => AcknowledgeType::Release,
-                // 0 is a gap: the client has found no record at that offset. Kafka archives both.
+                // 0 is a gap: the client found no record at that offset. Kafka archives gaps and rejected records
+                // alike.
                 0 | 3 => AcknowledgeType::Reject,
                 4 => AcknowledgeType::Renew,
                 _ => return Err(ResponseError::InvalidRequest),

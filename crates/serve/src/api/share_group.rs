@@ -18,7 +18,7 @@ pub(super) fn member(group: &str, id: &str) -> ShareMember {
     ShareMember::real(crc32c::crc32c(format!("{group} {id}").as_bytes()))
 }
 
-/// Kafka's message for a heartbeat that no coordinator would take
+/// Returns Kafka's error message for a malformed heartbeat, or `None` if it is valid
 /// (`GroupCoordinatorService.throwIfShareGroupHeartbeatRequestIsInvalid`).
 fn mistake(request: &ShareGroupHeartbeatRequest) -> Option<&'static str> {
     let has_no_topic = request.subscribed_topic_names.as_ref().is_none_or(Vec::is_empty);

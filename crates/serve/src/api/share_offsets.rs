@@ -18,7 +18,7 @@ use kafka_protocol::messages::{
 use partitura_engine::base::{ErrorCode, TopicId};
 use partitura_engine::wire::{AdminApi, ExternalRequest, ShareOffsetsRequest};
 
-/// The topic, if it exists and the client has the right for that call.
+/// Returns the id of the topic. Fails if the client is not authorized for `api` on it, or if it does not exist.
 fn allowed_topic(api: AdminApi, name: &str, cx: &Context) -> Result<TopicId, ErrorCode> {
     cx.authorize(api, name)?;
     cx.topic(name).ok_or(ErrorCode::UnknownTopicOrPartition)
@@ -28,7 +28,8 @@ pub(super) fn describe(
     request: DescribeShareGroupOffsetsRequest,
     _: &mut Context,
 ) -> Call<DescribeShareGroupOffsetsResponse> {
-    // The broker checks the right, and that it is the coordinator. The state of share groups is on no broker.
+    // The broker only checks the permission and that it is the coordinator. The simulator keeps share group state
+    // outside the brokers.
     let checks = (request.groups.iter()).map(|group| ExternalRequest::DescribeGroups(shared(&group.group_id)));
     Call::new(Vec::from_iter(checks), move |mut responses, cx| {
         let mut response = DescribeShareGroupOffsetsResponse::default();
@@ -43,7 +44,7 @@ pub(super) fn describe(
     })
 }
 
-/// A partition without a start offset has -1, and no error. So has one that does not exist.
+/// Returns the start offsets of a share group. A partition that has none, or does not exist, gets -1 and no error.
 fn start_offsets(
     wanted: DescribeShareGroupOffsetsRequestGroup,
     cx: &Context,

@@ -6,14 +6,15 @@ use partitura_engine::wire::ShareMember;
 use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
-/// The epochs that open a session, and that close one.
+/// The session epoch that opens a share session. `FINAL_EPOCH` closes one.
 pub(super) const INITIAL_EPOCH: i32 = 0;
 pub(super) const FINAL_EPOCH: i32 = -1;
-/// The most sessions of a connection, and the most partitions of each. A client has one session.
+/// The maximum number of share sessions per connection. A client has one. `MAX_PARTITIONS` limits the partitions of
+/// each.
 const MAX_SESSIONS: usize = 16;
 const MAX_PARTITIONS: usize = 4_000;
 
-/// The id of a topic, and the number of a partition.
+/// A partition in a share session: the topic id and the partition index.
 pub(super) type Key = (Uuid, i32);
 
 /// The sessions of one connection: the next epoch and the partitions of each member.
@@ -21,11 +22,11 @@ pub(super) type Key = (Uuid, i32);
 pub(super) struct ShareSessions(BTreeMap<ShareMember, (i32, BTreeSet<Key>)>);
 
 impl ShareSessions {
-    /// Takes a request, and returns the partitions of its session. They begin at another one each time, so that none
-    /// starves (`PartitionRotateStrategy`).
+    /// Applies a request to the member's share session, and returns the session's partitions. Their order rotates with
+    /// each epoch, so that none starves (`PartitionRotateStrategy`).
     ///
     /// # Errors
-    /// Kafka's error for an unknown session, a wrong epoch, or too many sessions.
+    /// Kafka's error for an unknown session, a wrong epoch, or too many sessions or partitions.
     pub(super) fn advance(
         &mut self,
         member: ShareMember,

@@ -1,5 +1,5 @@
 //! Version 2 of ShareFetch and ShareAcknowledge (KIP-1206, KIP-1222), which the crate `kafka-protocol` lacks. It is
-//! version 1 with a few more bytes at known places. A client needs it to renew a lock, and for `share.acquire.mode`.
+//! version 1 with a few more bytes at known positions. A client needs it to renew a lock, and for `share.acquire.mode`.
 
 use super::{Call, Context};
 use bytes::{BufMut, Bytes};
@@ -7,18 +7,19 @@ use integer_encoding::VarInt;
 use kafka_protocol::messages::ApiKey;
 use partitura_engine::wire::{AcquireMode, ExternalRequest};
 
-/// The end of `ErrorMessage` in the frame of a ShareAcknowledge response. The message is always null.
+/// The byte position at which the lock timeout goes into a ShareAcknowledge response frame. It follows `ErrorMessage`,
+/// which is always null.
 const BEFORE_LOCK_TIMEOUT: usize = 16;
 
-/// Translates the body of a request with the translation of version 1.
+/// Translates the body of a version 2 request: removes the new fields, and passes the rest to `as_version_1`.
 pub(super) fn translate(
     key: ApiKey,
     body: &[u8],
     cx: &mut Context,
     as_version_1: impl FnOnce(Bytes, &mut Context) -> Option<Result<Call, String>>,
 ) -> Option<Result<Call, String>> {
-    // After two texts and some numbers, a fetch has `ShareAcquireMode`, and both have `IsRenewAck`. The second says
-    // nothing new: such a request has acknowledgements of that type, and wants no records.
+    // After two strings and some integers, a fetch has `ShareAcquireMode`, and both APIs have `IsRenewAck`. That flag
+    // is redundant: such a request has renew acknowledgements and requests no records.
     let is_fetch = key == ApiKey::ShareFetch;
     let (numbers, added) = if is_fetch { (24, 2) } else { (4, 1) };
     let rest = after_text(body).and_then(after_text);
@@ -43,7 +44,7 @@ pub(super) fn translate(
     }))
 }
 
-/// What follows a compact string, which may be null.
+/// Skips a nullable compact string, and returns the bytes after it. `None` if the input is too short.
 fn after_text(bytes: &[u8]) -> Option<&[u8]> {
     let (length, own) = u32::decode_var(bytes)?;
     bytes.get(own..)?.get(length.saturating_sub(1) as usize..)
@@ -51,7 +52,7 @@ fn after_text(bytes: &[u8]) -> Option<&[u8]> {
 
 fn with_lock_timeout(frame: &[u8], lock_us: u64) -> Bytes {
     let mut longer = Vec::new();
-    // The size does not count itself, so the 4 new bytes make it the old length.
+    // The size prefix does not count its own 4 bytes, so after adding 4 bytes it equals the old frame length.
     longer.put_u32(frame.len() as u32);
     longer.put_slice(&frame[4..BEFORE_LOCK_TIMEOUT]);
     longer.put_u32((lock_us / 1_000) as u32);

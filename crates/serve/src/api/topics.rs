@@ -38,7 +38,7 @@ pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> Exter
     ExternalRequest::Envelope(Box::new(Envelope { request, validate_only }))
 }
 
-/// The error code and the message of the next forwarded request.
+/// Takes the broker's response to the next forwarded request, and returns its error code and message.
 pub(super) fn outcome(responses: &mut Responses) -> Result<Outcome, String> {
     Ok(on_wire(next!(responses, Envelope)))
 }
@@ -107,7 +107,8 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call
     })
 }
 
-/// Adds what a new topic has. One that was only validated does not exist, so its request says what it would have.
+/// Adds the partition count, replication factor and configs of a new topic to its result. They come from the request,
+/// because a topic that was only validated does not exist.
 fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context) -> CreatableTopicResult {
     let (image, defaults) = (cx.world.metadata(), &cx.world.setup().broker);
     let (partitions, copies) = match (
@@ -199,7 +200,7 @@ pub(super) fn create_partitions(
             return Err(invalid(NAME_TWICE));
         }
         check_timeout(request.timeout_ms)?;
-        // The controller takes an empty list for none.
+        // The controller would treat an empty list of assignments as absent, so validate it here.
         if topic.assignments.as_ref().is_some_and(Vec::is_empty)
             && cx.authorize(AdminApi::CreatePartitions, &topic.name).is_ok()
         {
@@ -286,9 +287,9 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> C
             let mut response = ElectLeadersResponse::default();
             let allowed = cx.authorize(AdminApi::ElectLeaders, "").map_err(|error| error as i16);
             if let Err(error) = allowed.and(checked.map_err(|(error, _)| error)) {
-                // Version 0 has only the errors of partitions.
+                // Version 0 has no top-level error code.
                 response.error_code = if cx.version > 0 { error } else { 0 };
-                // The answer must not list the cluster's topics.
+                // The response must not reveal the cluster's topics.
                 if is_for_all {
                     return response;
                 }

@@ -22,7 +22,8 @@ use partitura_engine::wire::{self, AclOperation, ExternalRequest, ResourceType, 
 /// From this version on, EndTxn and TxnOffsetCommit are those of `transaction.version` 2 (KIP-890).
 const BUMPS_EPOCH: i16 = 5;
 
-/// An error as a client gets it that does not know `TRANSACTION_ABORTABLE`, or `PRODUCER_FENCED`.
+/// Returns the wire code of an error. `TRANSACTION_ABORTABLE` and `PRODUCER_FENCED` become older errors for a client
+/// that does not know them.
 pub(super) fn code_in(error: ErrorCode, knows_abortable: bool, knows_fenced: bool) -> i16 {
     (match error {
         ErrorCode::TransactionAbortable if !knows_abortable => ErrorCode::InvalidTxnState,
@@ -87,7 +88,7 @@ fn may_write(topic: &str, cx: &Context) -> bool {
     (cx.permissions()).is_none_or(|user| user.allows(AclOperation::Write, ResourceType::Topic, topic))
 }
 
-/// If one partition is unknown or refused, none is added.
+/// Handles AddPartitionsToTxn. If one partition is unknown or not authorized, none is added.
 pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Context) -> Call<AddPartitionsToTxnResponse> {
     let topics = request.v3_and_below_topics;
     let partitions = Vec::from_iter(topics.iter().flat_map(|topic| {

@@ -1,4 +1,4 @@
-//! What a test can wait for.
+//! The conditions that a test can wait for.
 
 use super::Gateway;
 use partitura_engine::base::{Offset, PartitionId};
@@ -11,40 +11,41 @@ use serde::Deserialize;
 /// A state of the cluster. In JSON, the field `for` has its name, such as `group-stable`.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(tag = "for", rename_all = "kebab-case", deny_unknown_fields)]
+#[allow(missing_docs)] // Plain data.
 pub enum Condition {
-    /// The group has members, and each has its partitions.
+    /// The group is stable: it has members, and each has its assignment.
     GroupStable {
         /// The group's `group.id`.
         group: String,
-        /// The exact number of its members, if that matters.
+        /// The exact number of members to wait for. `None` accepts any number.
         members: Option<usize>,
     },
-    /// The group has committed all records. Markers and aborted records do not count.
+    /// The group's committed offsets cover all records. Transaction markers and aborted records do not count as lag.
     NoLag {
         /// The group's `group.id`.
         group: String,
-        /// Without one, all partitions count that the group has, or has an offset of.
+        /// The topic to check. `None` checks every partition that is assigned to the group or has a committed offset.
         topic: Option<String>,
     },
-    /// Another broker leads the partition, and each broker that runs knows that.
+    /// A broker other than `from` leads the partition, and every running, unfenced broker knows it.
     LeaderChanged {
-        /// The topic's name.
         topic: String,
-        /// The partition's number; 0 if the JSON has none.
+        /// The partition index; 0 if the JSON omits it.
         #[serde(default)]
         partition: u16,
-        /// The id of the broker that has led it.
+        /// The id of the previous leader.
         from: u32,
     },
-    /// Requests have got all injected errors, an answer that was to be lost is lost, and a script has begun.
+    /// All pending faults have fired: the injected errors are used up, a response that was to be dropped is dropped,
+    /// and the script, if any, has begun.
     FaultHit {},
 }
 
 impl Gateway {
-    /// Checks a condition now.
+    /// Checks whether a condition holds now.
     ///
     /// # Errors
-    /// What is the case instead.
+    /// If it does not hold. The message describes the actual state.
     pub fn check(&self, condition: &Condition) -> Result<(), String> {
         let world = &self.world;
         match condition {
@@ -65,7 +66,7 @@ impl Gateway {
                 leader(id, world)?;
                 let new = world.metadata().leader(id);
                 let mut running = world.brokers().filter(|own| world.running_broker(own.id()).is_some());
-                // A broker that is cut off may never learn it.
+                // A fenced broker may be cut off, and never learn of the new leader.
                 let is_fenced = |id| world.metadata().brokers.get(&id).is_none_or(|state| state.fenced);
                 let is_known = running.all(|own| own.image().leader(id) == new || is_fenced(own.id()));
                 let is_other = new.is_some_and(|new| world.setup().broker_ids.of(new) != *from);

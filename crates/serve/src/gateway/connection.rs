@@ -5,27 +5,28 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::wire::ResponseBody;
 use std::collections::VecDeque;
 
-/// Where a client has connected to.
+/// The broker that a client has connected to, and the addresses that are advertised to that client.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Endpoint {
-    /// The broker.
     pub broker: BrokerId,
-    /// The host under which this client finds all brokers.
+    /// The host that is advertised to this client for all brokers.
     pub host: String,
-    /// The port of the first broker. The others have the next ones.
+    /// The port of the first broker. The other brokers use the following ports.
     pub first_port: u16,
 }
 
 #[derive(Debug)]
 pub(super) struct Connection {
     pub(super) state: ConnectionState,
-    /// The world learns of a connection with its first request, which has the `client.id`.
+    /// Whether the simulation knows the connection. It learns of it with the first request, which carries the
+    /// `client.id`.
     pub(super) is_in_world: bool,
-    /// The requests without a response, the oldest first.
+    /// The in-flight requests, oldest first.
     pub(super) calls: VecDeque<OpenCall>,
 }
 
-/// A request of the client, which has become one request for the broker or several.
+/// An in-flight client request, which waits for one or more responses of the simulated broker.
 pub(super) struct OpenCall {
     awaited: usize,
     responses: Vec<ResponseBody>,
@@ -57,7 +58,8 @@ impl Connection {
         }
     }
 
-    /// Gives a response to the oldest call. Returns that call if it has all of its responses now.
+    /// Adds a broker response to the oldest in-flight call. Once the call has all its responses, removes it and returns
+    /// them with its callback.
     pub(super) fn take_response(&mut self, body: ResponseBody) -> Option<(Answer, Vec<ResponseBody>)> {
         self.calls.front_mut()?.responses.push(body);
         let call = self.calls.pop_front_if(|call| call.responses.len() == call.awaited)?;

@@ -1,4 +1,4 @@
-//! Decodes a message with bounded memory and work, whatever sizes its bytes announce.
+//! Decodes a message with bounded memory and work, whatever lengths the input claims.
 
 use bytes::{Buf, Bytes, TryGetError};
 use integer_encoding::VarInt;
@@ -6,15 +6,15 @@ use kafka_protocol::protocol::Decodable;
 use kafka_protocol::protocol::buf::ByteBuf;
 use std::ops::Range;
 
-/// The most fields of a message. A fetch of all partitions of a full cluster has a third of that.
+/// The maximum number of fields in a message. A fetch of all partitions of the largest cluster has a third of that.
 const MAX_READS: u32 = 100_000;
-/// The largest length that the decoder gets to see. A list of that length has too many fields.
+/// The cap on the lengths that the decoder sees. A list of that length would exceed the field limit anyway.
 const LONGEST: u32 = 1 << 17;
 
 /// Decodes one message from the front of `bytes`. A flexible version has its lengths as varints (KIP-482).
 ///
 /// # Errors
-/// What is wrong with the bytes.
+/// If the bytes are malformed or have too many fields.
 pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16, is_flexible: bool) -> Result<M, String> {
     let mut guard = Guard {
         bytes: bytes.clone(),
@@ -31,18 +31,20 @@ pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16, is_flexible:
         *bytes = guard.bytes;
         return Ok(guarded);
     }
-    // Here a length looks like any other number, so the guard may have changed a number. But the lengths are true now.
+    // In a non-flexible version a length looks like any other integer, so the guard may have capped a value. The
+    // lengths are now known to be safe, so decode again without it.
     M::decode(bytes, version).map_err(|error| format!("{error:#}"))
 }
 
-/// Shows the decoder no length above [`LONGEST`]. If that length was one of bytes, the decoder still gets all of them.
+/// A buffer that caps every length the decoder reads at [`LONGEST`]. If a capped length is that of a byte string, the
+/// decoder still gets all the bytes.
 struct Guard {
     bytes: Bytes,
     is_flexible: bool,
     reads_left: u32,
-    /// The rest of the varint that the decoder is reading, backwards.
+    /// The remaining bytes of the varint that the decoder is reading, in reverse order.
     varint: Vec<u8>,
-    /// By how much the last number was made smaller.
+    /// The amount by which the last number was reduced when it was capped.
     held_back: usize,
 }
 

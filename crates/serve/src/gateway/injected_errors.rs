@@ -1,11 +1,11 @@
-//! The errors that a test has ordered, until requests have got them.
+//! Error injection: keeps the errors that a test has requested until matching requests use them up.
 
 use kafka_protocol::messages::ApiKey;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::InjectedError;
 use serde::{Deserialize, Serialize};
 
-/// The requests that can get an error, and that name topics.
+/// The APIs that support error injection with a topic filter.
 const ABOUT_TOPICS: &[ApiKey] = &[
     ApiKey::Produce,
     ApiKey::Fetch,
@@ -25,7 +25,7 @@ const ABOUT_TOPICS: &[ApiKey] = &[
     ApiKey::AlterConfigs,
     ApiKey::IncrementalAlterConfigs,
 ];
-/// The other requests that can get one.
+/// The APIs that support error injection only for the request as a whole.
 const OTHERS: &[ApiKey] = &[
     ApiKey::FindCoordinator,
     ApiKey::JoinGroup,
@@ -46,7 +46,8 @@ const OTHERS: &[ApiKey] = &[
 ];
 const MAX_WAITING: usize = 1_000;
 
-/// An error for the next requests of a kind. The broker does not get what fails.
+/// An instruction to fail the next matching requests with an error. The part of a request that fails does not reach the
+/// broker.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ErrorOrder {
@@ -54,14 +55,14 @@ pub struct ErrorOrder {
     pub request: String,
     /// Kafka's name of the error, such as `NOT_ENOUGH_REPLICAS`.
     pub error: String,
-    /// Number of the requests that get it.
+    /// The number of requests to fail.
     #[serde(default = "once")]
     pub times: u32,
-    /// Only requests that name this topic get it.
+    /// If set, only requests that name this topic fail.
     pub topic: Option<String>,
-    /// Only those that name this partition of the topic.
+    /// If set, only requests that name this partition of `topic` fail.
     pub partition: Option<u16>,
-    /// Only those of clients with this `client.id`.
+    /// If set, only requests from clients with this `client.id` fail.
     pub client_id: Option<String>,
 }
 
@@ -70,7 +71,7 @@ fn once() -> u32 {
 }
 
 impl ErrorOrder {
-    /// This error for the next request of that kind, from any client.
+    /// Creates an injection that fails the next request of the API `request` with `error`, for any client and topic.
     pub fn new(request: &str, error: &str) -> Self {
         Self {
             request: request.to_owned(),
@@ -112,7 +113,7 @@ impl ErrorOrder {
     }
 }
 
-/// The orders that are not used up, the oldest first.
+/// The pending error injections, oldest first.
 #[derive(Debug, Default)]
 pub(crate) struct InjectedErrors(Vec<(ErrorOrder, ApiKey, InjectedError)>);
 
@@ -126,7 +127,8 @@ impl InjectedErrors {
         Ok(())
     }
 
-    /// Takes the first error that is for a request.
+    /// Uses up one occurrence of the oldest injection that matches the API, the client and `is_for`, and returns its
+    /// error. `None` if none matches.
     pub(crate) fn take(
         &mut self,
         key: ApiKey,

@@ -4,16 +4,16 @@ use partitura_run::journal::{JournalEntry, JournalHeader};
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 
-/// Entries are written in pieces of about this size.
+/// The buffer size at which entries are flushed to the file.
 const BUFFER_BYTES: usize = 64 << 10;
 
-/// Appends entries, and reads the bytes back for the page.
+/// The journal of a server in a file, with buffered appends. The live page reads the bytes back.
 #[derive(Debug)]
 pub(crate) struct JournalFile {
     file: File,
     written: u64,
     buffer: Vec<u8>,
-    /// Why it records no more.
+    /// The reason why recording has stopped, or `None` while it continues.
     ended: Option<String>,
 }
 
@@ -27,7 +27,7 @@ impl JournalFile {
         }
     }
 
-    /// The journal's file, for the journal of the next run.
+    /// Returns another handle to the file, so that the journal of the next run can reuse it.
     pub(super) fn file(&self) -> io::Result<File> {
         self.file.try_clone()
     }
@@ -40,7 +40,7 @@ impl JournalFile {
         self.ended.as_deref()
     }
 
-    /// Records no more entries. Those so far can still be replayed.
+    /// Stops recording. The entries so far can still be replayed.
     pub(super) fn end(&mut self, why: String) {
         self.flush();
         self.ended.get_or_insert(why);
@@ -61,7 +61,8 @@ impl JournalFile {
         }
         let buffer = std::mem::take(&mut self.buffer);
         if self.written == 0 {
-            // A server that could not start leaves the file as it was. A device cannot be cut, and needs no cut.
+            // Truncate only at the first write, so that a server that fails to start leaves the file intact. A device
+            // cannot be truncated, and need not be.
             _ = self.file.set_len(0);
         }
         let end = self.file.seek(SeekFrom::Start(self.written));
@@ -74,7 +75,7 @@ impl JournalFile {
         }
     }
 
-    /// At most `max_bytes` from a position on.
+    /// Reads at most `max_bytes` of the journal, starting at the byte position `from`.
     pub(crate) fn read(&mut self, from: u64, max_bytes: u64) -> io::Result<Vec<u8>> {
         self.flush();
         let (from, mut bytes) = (from.min(self.written), Vec::new());

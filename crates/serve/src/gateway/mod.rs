@@ -1,4 +1,5 @@
-//! The gateway: frames of Kafka's protocol in, frames out, and a world between them. It writes the journal.
+//! The gateway between Kafka's wire protocol and the simulation. It takes request frames, produces response frames, and
+//! writes the journal.
 //!
 //! **Invariant:** everything that changes the world goes through [`Gateway::record`], so the journal has it.
 
@@ -30,9 +31,9 @@ use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput, read_act
 use std::collections::BTreeMap;
 use std::fs::File;
 
-/// The time between two digests in the journal.
+/// The simulated time between two digests of the trace in the journal.
 const DIGEST_INTERVAL_US: Micros = 1_000_000;
-/// The longest time that a cluster gets to start.
+/// The maximum simulated time to wait for a cluster to become ready.
 const LONGEST_START_US: Micros = 60_000_000;
 
 /// What the caller of a [`Gateway`] has to do with a connection. Each request leads to one of these, in order.
@@ -42,7 +43,7 @@ pub enum Outgoing {
     Response(Bytes),
     /// The request has no response.
     Nothing,
-    /// Close it, after the responses before. There is a reason if the client has caused that.
+    /// Close the connection after sending the earlier responses. Has a reason if an error caused the close.
     Close(Option<String>),
 }
 
@@ -51,7 +52,7 @@ pub enum Outgoing {
 pub enum ActionError {
     /// The action's text has a mistake, or it names a node that does not exist.
     Invalid(String),
-    /// The action is refused or has no effect now, such as the start of a broker that runs.
+    /// The action is rejected or has no effect at the moment, such as starting a broker that is already running.
     NotNow(String),
 }
 
@@ -62,14 +63,15 @@ impl std::fmt::Display for ActionError {
     }
 }
 
-/// A simulated cluster behind Kafka's protocol. It has no socket and no clock: its caller brings frames and time.
+/// A simulated cluster behind Kafka's protocol. It has no socket and no clock: the caller supplies the frames and
+/// advances the time.
 #[derive(Debug)]
 pub struct Gateway {
     world: World,
     pub(crate) storage: Storage,
     users: Users,
     errors: InjectedErrors,
-    /// What it has started from, for a reset.
+    /// The journal header and the users at startup, kept for a reset.
     start: (JournalHeader, Users),
     connections: BTreeMap<SocketId, Connection>,
     outgoing: Vec<(SocketId, Outgoing)>,
@@ -77,17 +79,18 @@ pub struct Gateway {
 }
 
 impl Gateway {
-    /// Starts a cluster, and plays it until it is ready. `now_ms` is the time since 1970 that belongs to that moment.
+    /// Starts a cluster, and simulates it until it is ready. `now_ms` is the Unix time that this moment of readiness
+    /// gets.
     ///
     /// # Errors
-    /// A mistake in the scenario or in a setting, or a temporary file that cannot be made.
+    /// If the scenario or a setting is invalid, or a temporary file cannot be created.
     pub fn new(
         (scenario, settings): (String, Vec<(String, String)>),
         now_ms: i64,
         journal: Option<File>,
         limits: ServeLimits,
     ) -> Result<Self, String> {
-        // The date is a part of the setup, and depends on how long the start takes. That takes a trial run.
+        // The start time is part of the setup, but depends on how long startup takes. A trial run measures that.
         let mut header = JournalHeader::new(scenario, settings, now_ms);
         let mut setup = header.to_scenario()?.setup;
         let ready_us = time_to_start(World::new(&setup));
@@ -122,7 +125,7 @@ impl Gateway {
         Ok(gateway)
     }
 
-    /// Gives it the users that can authenticate. Their permissions and quotas need `security.protocol=SASL_SSL` in the
+    /// Sets the users that can authenticate. Their permissions and quotas need `security.protocol=SASL_SSL` in the
     /// scenario.
     #[must_use]
     pub fn with_users(mut self, users: Users) -> Self {
@@ -141,7 +144,7 @@ impl Gateway {
             .journal
             .file()
             .map_err(|error| format!("the journal: {error}"))?;
-        // The ids of topics come from the time of the start, and must be new.
+        // Topic ids derive from the start time, and must differ from those of the old run.
         let now_ms = now_ms.max(header.start_ms + (self.world.now() / 1_000).cast_signed() + 1);
         let new = Self::new(
             (header.scenario, header.settings),
@@ -157,10 +160,10 @@ impl Gateway {
         Ok(verdict)
     }
 
-    /// Orders an error for the next requests of a kind.
+    /// Injects an error into the next matching requests.
     ///
     /// # Errors
-    /// The mistake in the order, with the name of its field.
+    /// If a field is invalid (the message begins with its name), or too many injections are pending.
     pub fn inject_error(&mut self, order: ErrorOrder) -> Result<(), String> {
         self.errors.add(order)
     }
@@ -170,7 +173,7 @@ impl Gateway {
         &self.world
     }
 
-    /// Plays the cluster up to a moment of virtual time.
+    /// Advances the simulation to the virtual time `moment_us`, and queues the responses that are ready.
     pub fn advance_to(&mut self, moment_us: Micros) {
         self.world.run_until(moment_us);
         if self.world.now() >= self.next_digest_us {
@@ -180,7 +183,7 @@ impl Gateway {
         self.answer();
     }
 
-    /// Plays the events up to a moment, and stays at the last of them.
+    /// Processes the events up to `moment_us`. The virtual clock stops at the last event, not at `moment_us`.
     pub fn play_events_until(&mut self, moment_us: Micros) {
         while self.world.next_event_at().is_some_and(|at| at <= moment_us) {
             self.world.step();
@@ -188,12 +191,12 @@ impl Gateway {
         self.advance_to(self.world.now());
     }
 
-    /// Takes a new connection.
+    /// Registers a new client connection.
     pub fn connect(&mut self, socket: SocketId, endpoint: Endpoint) {
         self.connections.insert(socket, Connection::new(endpoint));
     }
 
-    /// Takes a request, without its size in front. A request that cannot be read closes its connection.
+    /// Handles a request frame, given without its size prefix. A request that cannot be decoded closes its connection.
     pub fn receive(&mut self, socket: SocketId, frame: Bytes) {
         let Some(connection) = self.connections.get_mut(&socket) else {
             return;
@@ -220,6 +223,7 @@ impl Gateway {
             .filter(|request| request.gets_response())
             .count();
         match awaited {
+            // A request without a response, such as an `acks=0` write, must still release its in-flight permit.
             0 => self.outgoing.push((socket, Outgoing::Nothing)),
             _ => connection.calls.push_back(OpenCall::new(awaited, translated.answer)),
         }
@@ -242,7 +246,7 @@ impl Gateway {
         }
     }
 
-    /// Closes a connection, or learns that its client has closed it.
+    /// Closes a connection. Also called when the client has closed it.
     pub fn close(&mut self, socket: SocketId, why: Option<String>) {
         let Some(connection) = self.connections.remove(&socket) else {
             return;
@@ -253,7 +257,8 @@ impl Gateway {
         }
     }
 
-    /// Closes the connections to a broker that have sent no request yet. The world closes the others when it dies.
+    /// Closes the connections to a broker that have sent no request yet. The simulation closes the others when the
+    /// broker dies.
     pub fn close_unused(&mut self, broker: partitura_engine::base::BrokerId) {
         let unused = self
             .connections
@@ -264,15 +269,15 @@ impl Gateway {
         }
     }
 
-    /// What has to be done with the connections, in order.
+    /// Removes and returns the pending responses and closes of all connections, in order.
     pub fn take_outgoing(&mut self) -> Vec<(SocketId, Outgoing)> {
         std::mem::take(&mut self.outgoing)
     }
 
-    /// Does an action now, such as `crash:b2`.
+    /// Performs an action now, such as `crash:b2`.
     ///
     /// # Errors
-    /// If it is not done.
+    /// If the action is invalid, is rejected or has no effect.
     pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
         if self.users.must_authenticate() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
             let why = "the journal would keep this password: change a user with Kafka's admin client";
@@ -289,20 +294,20 @@ impl Gateway {
         }
     }
 
-    /// Reports the resident memory of the process, in bytes.
+    /// Tells the gateway the resident memory of the process, which counts against the memory limit.
     pub fn set_memory(&mut self, bytes: u64) {
         self.storage.memory_bytes = bytes;
     }
 
-    /// Why the last write was refused at a limit; `None` if it was not.
+    /// The reason why the last write was rejected at a resource limit, or `None` if it was stored.
     pub fn refusal(&self) -> Option<&str> {
         self.storage.refusal.as_deref()
     }
 
-    /// The bytes of the journal from a position on, at most `max_bytes`.
+    /// Reads at most `max_bytes` of the journal, starting at the byte position `from`.
     ///
     /// # Errors
-    /// If its file cannot be read.
+    /// If the journal file cannot be read.
     pub fn journal(&mut self, from: u64, max_bytes: u64) -> std::io::Result<Vec<u8>> {
         self.storage.journal.read(from, max_bytes)
     }
@@ -316,8 +321,8 @@ impl Gateway {
         }
     }
 
-    /// Ends the run, and returns its last verdict. A record is only lost once another broker leads, so the cluster
-    /// first gets the time for its elections. That takes no real time.
+    /// Ends the run, and returns its final verdict. A record only counts as lost once another broker leads, so the
+    /// simulation first runs on to let elections finish. That takes no wall-clock time.
     pub fn finish(&mut self) -> ServeVerdict {
         while let Some((&socket, _)) = self.connections.first_key_value() {
             self.close(socket, None);
@@ -338,7 +343,7 @@ impl Gateway {
         self.record(JournalInput::Digest(self.world.trace().digest()));
     }
 
-    /// Gives the world an input in the same way as a replay does.
+    /// Applies an input to the world in the same way as a replay does, and appends it to the journal.
     fn record(&mut self, input: JournalInput) {
         let at_us = self.world.now();
         let entry = JournalEntry { at_us, input };
@@ -354,7 +359,7 @@ impl Gateway {
         }
     }
 
-    /// Turns what the brokers have sent into frames.
+    /// Turns the brokers' output into response frames and closed connections.
     fn answer(&mut self) {
         for output in self.world.take_output() {
             match output {
@@ -395,7 +400,7 @@ impl Gateway {
     }
 }
 
-/// The virtual time after which all brokers know each other and the scenario's topics, in whole ms.
+/// Returns the virtual time until all brokers know each other and the scenario's topics, rounded up to a whole ms.
 fn time_to_start(mut world: World) -> Micros {
     let setup = world.setup().clone();
     let is_ready = |world: &World| {
@@ -405,7 +410,7 @@ fn time_to_start(mut world: World) -> Micros {
                 && topics.all(|topic| image.topic(&topic.name).is_some())
         })
     };
-    // A script that breaks the cluster so early must not be played out of sight.
+    // Stop before the script's first action, so that an early fault does not happen unseen during startup.
     let first_action = setup.commands.iter().map(|(at_us, _)| *at_us).min();
     let latest_us = first_action
         .filter(|_| !setup.script_waits_for_write)

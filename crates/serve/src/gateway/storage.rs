@@ -1,4 +1,4 @@
-//! Where the writes of real clients go, and when there is no room for them.
+//! Stores the writes of real clients, and rejects them at the server's resource limits.
 
 use super::journal_file::JournalFile;
 use crate::ServeLimits;
@@ -14,12 +14,12 @@ pub(crate) struct Storage {
     pub(crate) limits: ServeLimits,
     pub(crate) memory_bytes: u64,
     pub(crate) refused_records: u64,
-    /// Why the last write was refused; `None` if it was not.
+    /// The reason why the last write was rejected, or `None` if it was stored.
     pub(super) refusal: Option<String>,
 }
 
 impl Storage {
-    /// The limit that is reached, as a sentence.
+    /// Returns the error message for the first resource limit that is reached, or `None` if none is.
     pub(crate) fn reached_limit(&self) -> Option<String> {
         let limits = [
             ("memory", "--max-memory", self.memory_bytes, self.limits.memory_bytes),
@@ -43,7 +43,8 @@ impl Storage {
         ))
     }
 
-    /// Keeps a batch with that many records.
+    /// Stores a batch and returns its id. Fails at a resource limit or on an I/O error, and then counts its `records`
+    /// as rejected.
     pub(crate) fn store(&mut self, batch: &[u8], records: usize) -> Result<PayloadId, BatchRefusal> {
         let stored = match self.reached_limit() {
             Some(message) => Err(BatchRefusal::new(ResponseError::PolicyViolation, &message)),

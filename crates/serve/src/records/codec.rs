@@ -1,20 +1,20 @@
-//! Unpacks the records of a batch, up to a limit.
+//! Decompresses the records of a batch, up to a size limit.
 
 use partitura_engine::log::Codec;
 use std::borrow::Cow;
 use std::io::Read;
 
-/// The start of snappy-java's own framing. Two version numbers follow. Other clients send one plain block.
+/// The magic bytes of snappy-java's own framing. Two version numbers follow. Other clients send one raw snappy block.
 const XERIAL_MAGIC: &[u8] = b"\x82SNAPPY\0";
 
-/// Why records cannot be unpacked.
+/// Why the records of a batch cannot be decompressed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum UnpackError {
     Damaged,
     TooLarge,
 }
 
-/// The plain bytes of the records, if they are at most `max_bytes`.
+/// Decompresses the records of a batch. Fails if the data is corrupt or the result would exceed `max_bytes`.
 pub(super) fn unpack(codec: Codec, packed: &[u8], max_bytes: usize) -> Result<Cow<'_, [u8]>, UnpackError> {
     let mut plain = Vec::new();
     match codec {

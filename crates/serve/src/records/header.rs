@@ -12,30 +12,31 @@ pub(super) struct BatchHeader {
     pub(super) last_offset_delta: i32,
     pub(super) base_timestamp_ms: i64,
     pub(super) max_timestamp_ms: i64,
-    /// -1 without idempotence, like the next two.
+    /// The producer id, or -1 without idempotence, as are `producer_epoch` and `base_sequence`.
     pub(super) producer_id: i64,
     pub(super) producer_epoch: i16,
     pub(super) base_sequence: i32,
     pub(super) records: i32,
 }
 
-/// Why some bytes are not one batch.
+/// Why some bytes are not exactly one valid record batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum HeaderError {
     /// The length or the checksum is wrong.
     Corrupt,
     /// The batch has an older message format.
     OldFormat,
-    /// More bytes follow.
+    /// More bytes follow the first batch.
     SeveralBatches,
 }
 
 impl BatchHeader {
     pub(super) const BYTES: usize = 61;
-    /// The base offset and the length are not part of the length (`Records.LOG_OVERHEAD`).
+    /// The size in bytes of the base offset and length fields, which the batch length does not count
+    /// (`Records.LOG_OVERHEAD`).
     pub(super) const LOG_OVERHEAD: usize = 12;
     const MAGIC_AT: usize = 16;
-    /// The checksum covers everything from the attributes on.
+    /// The byte position of the attributes in a batch. The checksum covers everything from there on.
     const ATTRIBUTES_AT: usize = 21;
 
     pub(super) const CODEC: u16 = 0x07;

@@ -8,11 +8,11 @@ use crate::ServeLimits;
 use kafka_protocol::ResponseError;
 use partitura_engine::log::{BatchSequence, ExternalBatch, ExternalRecord, PayloadId};
 
-/// These headers say which attempt has sent a record, so a repeat has other values: those of W3C Trace Context and of
-/// Zipkin, and the id that Debezium makes at each start.
+/// The headers that differ between attempts to send the same record, and so are ignored when records are compared:
+/// those of W3C Trace Context and Zipkin, and the id that Debezium generates at each start.
 const HEADERS_OF_ATTEMPT: [&[u8]; 4] = [b"traceparent", b"tracestate", b"b3", b"__debezium.context.runId"];
 
-/// Why a batch does not get to its broker.
+/// The error with which the gateway rejects a batch before it reaches the broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct BatchRefusal {
     pub(crate) error: ResponseError,
@@ -36,7 +36,7 @@ impl BatchRefusal {
     }
 }
 
-/// What the batches of one request may still use.
+/// The remaining budget of decompressed bytes and records for the batches of one Produce request.
 #[derive(Debug)]
 pub(crate) struct Unpacking {
     bytes: usize,
@@ -53,7 +53,7 @@ impl Default for Unpacking {
 }
 
 impl Unpacking {
-    /// Reads one batch. Its payload is not stored yet.
+    /// Validates and decodes one batch, and charges it to the budget. The payload is not stored yet.
     pub(crate) fn read(&mut self, batch: &[u8]) -> Result<ExternalBatch, BatchRefusal> {
         let header = BatchHeader::read(batch).map_err(|error| match error {
             _ if batch.is_empty() => BatchRefusal::invalid("A partition of a write needs a record batch."),
@@ -81,7 +81,7 @@ impl Unpacking {
             .codec()
             .ok_or_else(|| BatchRefusal::invalid("The compression type is unknown."))?;
         let sequence = sequence_of(&header)?;
-        // A failed batch may have used all that was left, so it leaves nothing for the next ones.
+        // A batch that fails to decompress may have used the whole budget, so it leaves none for later batches.
         let room = std::mem::take(&mut self.bytes);
         let plain = unpack(codec, packed, room).map_err(|error| match error {
             UnpackError::Damaged => BatchRefusal::invalid(&format!("The records are no valid {}.", codec.name())),

@@ -1,4 +1,4 @@
-//! The bytes of a log entry, for a fetch.
+//! Serializes log entries as record batches for a fetch response.
 
 use super::Payloads;
 use super::codec::unpack;
@@ -9,10 +9,10 @@ use partitura_engine::base::Dictionary;
 use partitura_engine::log::{Batch, LogEntry, PayloadId, Record, Timestamp};
 use partitura_engine::sim::World;
 
-/// Appends the batch of an entry.
+/// Appends the log entry to `out` as a record batch.
 ///
 /// # Errors
-/// If the temporary file no longer has what was written to it.
+/// If the stored batch cannot be read back intact from the temporary file.
 pub(crate) fn write_entry(
     entry: &LogEntry,
     world: &World,
@@ -34,7 +34,8 @@ pub(crate) fn write_entry(
     Ok(())
 }
 
-/// The bytes that came. After compaction, the records that are left, without compression.
+/// Returns the header and record bytes of a real client's batch, as received. If compaction has removed records,
+/// returns the remaining ones, uncompressed.
 fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchHeader, Vec<u8>), String> {
     let damaged = || "the temporary file with the batches is damaged".to_owned();
     let mut stored = payloads.load(id).map_err(|error| format!("{}: {error}", damaged()))?;
@@ -54,7 +55,8 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
     Ok((header, kept.concat()))
 }
 
-/// A marker, or the batch of a simulated client. A coordinator's records have no bytes, so its batches are empty.
+/// Builds the header and record bytes of a transaction marker or a simulated client's batch. A coordinator's records
+/// have no serialized form, so its batches are empty.
 fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) -> i64) -> (BatchHeader, Vec<u8>) {
     let places = if batch.coordinator_records().is_empty() {
         batch.records().len()
@@ -105,7 +107,8 @@ fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) 
     (header, records)
 }
 
-/// A record of the workload has only a size. It gets JSON that says what it is about, with spaces up to that size.
+/// Returns the value of a simulated record, or `None` for a tombstone. A workload record has only a size, so it gets
+/// JSON with its subject and sequence, padded with spaces to that size.
 fn value_of(record: &Record, dictionary: &Dictionary) -> Option<String> {
     match record.value {
         _ if record.is_tombstone() => None,

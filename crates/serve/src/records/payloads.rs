@@ -10,7 +10,7 @@ use serde::Serialize;
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 
-/// One batch after the other. The id of each is its position.
+/// An append-only temporary file with the record batches of real clients. The id of a batch is its byte position.
 #[derive(Debug)]
 pub(crate) struct Payloads {
     file: File,
@@ -45,7 +45,7 @@ impl Payloads {
         Ok(batch)
     }
 
-    /// The record at a place of a batch, for the page. `None` if there is no such batch or place.
+    /// Returns the record at `index` in a stored batch, for the live page. `None` if there is no such batch or record.
     pub(crate) fn record(&mut self, id: PayloadId, index: u32) -> Option<StoredRecord> {
         let batch = self.load(id).ok()?;
         let (header, packed) = BatchHeader::read(&batch).ok()?;
@@ -87,10 +87,10 @@ struct StoredHeader {
     value: Option<Excerpt>,
 }
 
-/// The start of some bytes: as text if they are UTF-8, and else in Base64.
+/// The first bytes of a key, value or header: as text if it is UTF-8, otherwise in Base64.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 struct Excerpt {
-    /// Number of all of them.
+    /// The full length before truncation.
     bytes: usize,
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,

@@ -5,21 +5,21 @@ use integer_encoding::VarInt;
 /// The name and the value of a header.
 pub(super) type Header<'a> = (&'a [u8], Option<&'a [u8]>);
 
-/// A record, as parts of the bytes of its batch.
+/// A parsed record whose fields are slices of its batch's bytes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct RecordBytes<'a> {
-    /// All of it, with its length.
+    /// The whole encoded record, including its length prefix.
     pub(super) whole: &'a [u8],
     pub(super) timestamp_delta_ms: i64,
     pub(super) offset_delta: i64,
     pub(super) key: Option<&'a [u8]>,
     pub(super) value: Option<&'a [u8]>,
-    /// Without their count.
+    /// The encoded headers, without the count that precedes them.
     headers: &'a [u8],
 }
 
 impl<'a> RecordBytes<'a> {
-    /// Takes the first record off the bytes. `None` if they do not begin with a valid one.
+    /// Parses the first record and advances `bytes` past it. `None` if they do not begin with a valid record.
     pub(super) fn take(bytes: &mut &'a [u8]) -> Option<Self> {
         let all = *bytes;
         let mut fields = take_bytes(bytes)??.get(1..)?; // The attributes are unused.
@@ -39,7 +39,7 @@ impl<'a> RecordBytes<'a> {
         fields.is_empty().then_some(Self { headers, ..record })
     }
 
-    /// The records of a batch that was checked before.
+    /// Iterates over the records of a batch that was already validated.
     pub(super) fn all(mut bytes: &'a [u8]) -> impl Iterator<Item = Self> {
         std::iter::from_fn(move || Self::take(&mut bytes))
     }
@@ -57,7 +57,8 @@ fn take_number(bytes: &mut &[u8]) -> Option<i64> {
     Some(number)
 }
 
-/// A length, and that many bytes. A negative length stands for null.
+/// Reads a varint length and that many bytes. Returns `Some(None)` for a negative length, which means null, and `None`
+/// for truncated input.
 fn take_bytes<'a>(bytes: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
     match usize::try_from(take_number(bytes)?) {
         Ok(length) => bytes.split_off(..length).map(Some),
@@ -69,7 +70,7 @@ fn take_header<'a>(bytes: &mut &'a [u8]) -> Option<Header<'a>> {
     Some((take_bytes(bytes)??, take_bytes(bytes)?))
 }
 
-/// Appends a record.
+/// Encodes a record and appends it to `out`.
 pub(super) fn write_record(
     (offset_delta, timestamp_delta_ms): (u32, i64),
     (key, value): (Option<&[u8]>, Option<&[u8]>),

@@ -9,14 +9,14 @@ use std::sync::Arc;
 const PLAIN: &str = "PLAIN";
 const OTHER_USER: &str = "Authentication failed: Client requested an authorization id that is different from username";
 
-/// How far a connection is with its authentication.
+/// The SASL authentication state of a connection.
 #[derive(Default)]
 pub(crate) struct Authentication {
     stage: Stage,
     user: Option<Arc<str>>,
-    /// After a handshake of version 0, the messages of SASL come without a header.
+    /// Whether SASL tokens arrive without a Kafka request header, as they do after a version 0 handshake.
     is_bare: bool,
-    /// The end of an exchange that the engine does not know of yet.
+    /// Whether an exchange has succeeded or failed, and the engine has not been told yet.
     has_news: bool,
 }
 
@@ -24,16 +24,16 @@ pub(crate) struct Authentication {
 enum Stage {
     #[default]
     Handshake,
-    /// Without a mechanism of SCRAM, it is PLAIN.
+    /// The handshake has chosen this SCRAM mechanism, or PLAIN if `None`.
     Begun(Option<Scram>),
     Challenged(Scram, Box<Challenge>),
-    /// With the end of the session, if it has one (KIP-368).
+    /// The client has authenticated. Holds the time at which the session expires, if it does (KIP-368).
     Done(Option<Micros>),
     Failed(String),
 }
 
 impl Authentication {
-    /// `sasl.server.max.receive.size`.
+    /// The maximum size of a request before authentication (`sasl.server.max.receive.size`).
     const MAX_BYTES: usize = 512 << 10;
 
     pub(crate) fn mechanisms() -> impl Iterator<Item = &'static str> {
@@ -45,13 +45,13 @@ impl Authentication {
         self.user.as_ref()
     }
 
-    /// Why the connection is to be closed after its last response.
+    /// The reason why authentication failed, if it did. The connection is then closed after its last response.
     pub(crate) fn failure(&self) -> Option<&str> {
         let Stage::Failed(why) = &self.stage else { return None };
         Some(why)
     }
 
-    /// Whether an exchange has ended since the last call.
+    /// Returns whether a SASL exchange has ended since the last call, and clears that flag.
     pub(crate) fn take_news(&mut self) -> bool {
         std::mem::take(&mut self.has_news)
     }
@@ -64,7 +64,8 @@ impl Authentication {
         self.is_bare && self.awaits_message()
     }
 
-    /// Checks that the client may send a request of that kind and size now.
+    /// Checks that the authentication state allows a request of this API and size. The error is the reason to close the
+    /// connection.
     pub(crate) fn admit(&self, key: ApiKey, bytes: usize, now: Micros) -> Result<(), String> {
         match (&self.stage, key) {
             (Stage::Done(Some(end)), _) if now >= *end && key != ApiKey::SaslHandshake => {
@@ -79,7 +80,8 @@ impl Authentication {
         }
     }
 
-    /// Begins an exchange. A client that has authenticated may do that only if its session has an end.
+    /// Begins a SASL exchange. Fails for an unsupported mechanism, or if the client is authenticated and its session
+    /// never expires.
     pub(crate) fn begin(&mut self, mechanism: &str, is_bare: bool) -> Result<(), ErrorCode> {
         if matches!(self.stage, Stage::Done(None)) {
             return Err(ErrorCode::IllegalSaslState);
@@ -93,10 +95,11 @@ impl Authentication {
         Ok(())
     }
 
-    /// Answers a message of the client. The session that it may begin lasts until `ends_us`.
+    /// Processes a SASL message from the client, and returns the reply. If authentication completes, the session lasts
+    /// until `ends_us`.
     ///
     /// # Errors
-    /// Kafka's message. It never quotes the client's.
+    /// Kafka's error message, which never quotes the client's input.
     pub(crate) fn step(&mut self, message: &[u8], users: &Users, ends_us: Option<Micros>) -> Result<String, String> {
         let stage = std::mem::take(&mut self.stage);
         let (stage, user, answer) = next(stage, str::from_utf8(message).unwrap_or_default(), users, ends_us)
@@ -117,7 +120,7 @@ impl Authentication {
     }
 }
 
-/// The next stage, the user if it has proved its password, and the answer.
+/// Advances the SASL state machine. Returns the next stage, the user once authenticated, and the reply to the client.
 fn next(
     stage: Stage,
     message: &str,

@@ -1,4 +1,5 @@
-//! Who a client is. Passwords end here: the engine and the journal get only the user, and whether it has authenticated.
+//! SASL authentication of real clients. Passwords never leave the gateway: the engine and the journal learn only the
+//! user, and whether it has authenticated.
 
 mod authentication;
 mod scram;

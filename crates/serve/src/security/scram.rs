@@ -40,7 +40,7 @@ impl Scram {
     }
 }
 
-/// What a server keeps of a password.
+/// A SCRAM credential: the salt and the derived keys that a server stores instead of the password.
 #[derive(Clone)]
 pub(crate) struct Credential {
     pub(crate) iterations: u32,
@@ -51,7 +51,7 @@ pub(crate) struct Credential {
 }
 
 impl Credential {
-    /// The fewest iterations that Kafka takes, and its default.
+    /// The minimum iteration count that Kafka accepts, which is also its default.
     pub(crate) const MIN_ITERATIONS: NonZeroU32 = NonZeroU32::new(4_096).unwrap();
 
     pub(crate) fn from_salted(mechanism: Scram, salt: &[u8], iterations: u32, salted_password: &[u8]) -> Self {
@@ -72,17 +72,18 @@ impl Credential {
     }
 }
 
-/// The first message of a client.
+/// The parsed client-first message of SCRAM.
 pub(super) struct ClientFirst<'m> {
     pub(super) user: String,
-    /// The user that it wants to act as; empty for itself.
+    /// The authorization id: the user that the client wants to act as. Empty if it acts as itself.
     pub(super) acts_as: String,
     nonce: &'m str,
     bare: &'m str,
 }
 
 impl<'m> ClientFirst<'m> {
-    /// Reads `n,,n=user,r=nonce`. A delegation token is no password, so its extension is refused.
+    /// Parses `n,,n=user,r=nonce`. Returns `None` if the message is malformed or has the delegation token extension,
+    /// since only passwords are supported.
     pub(super) fn read(message: &'m str) -> Option<Self> {
         let name = |text: &str| text.replace("=2C", ",").replace("=3D", "=");
         let is_nonce = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
@@ -129,7 +130,7 @@ impl Challenge {
         let signed = [&self.client_first, &self.message, without_proof].join(",");
         let signature = own.mechanism.sign(&own.stored_key, signed.as_bytes());
         let client_key = Vec::from_iter(proof.iter().zip(&signature).map(|(a, b)| a ^ b));
-        // Kafka allows text before the nonce, because older librdkafka repeats its own part.
+        // Kafka allows text before the nonce, because older librdkafka repeats the client nonce.
         let is_proved = nonce.ends_with(&self.nonce)
             && proof.len() == signature.len()
             && own.mechanism.hash(&client_key) == own.stored_key;

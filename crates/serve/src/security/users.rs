@@ -4,7 +4,7 @@ use super::{Credential, Scram};
 use ring::hmac;
 use std::collections::BTreeMap;
 
-/// Users, and what the server keeps of their passwords. With at least one from the start, each client must
+/// The SASL users and their stored credentials. If there is at least one user at startup, every client must
 /// authenticate.
 ///
 /// As in Kafka, the passwords for PLAIN are fixed, and those for SCRAM can be changed with the admin client.
@@ -18,7 +18,7 @@ impl Users {
     /// Adds a user, with one password for PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512.
     ///
     /// # Errors
-    /// An empty name or password, or a user that is there already. No message has the password.
+    /// If the name or the password is empty, or the user already exists. The message never contains the password.
     pub fn add(&mut self, name: &str, password: &str) -> Result<(), String> {
         if name.is_empty() || password.is_empty() {
             return Err("a user needs a name and a password".to_owned());

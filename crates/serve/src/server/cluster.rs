@@ -1,4 +1,4 @@
-//! The loop that keeps the gateway at the time of the wall clock, and connects it with the sockets.
+//! The event loop that keeps the simulation in step with the wall clock, and connects the gateway to the sockets.
 
 use super::ports::Ports;
 use super::socket::SocketHandle;
@@ -10,28 +10,30 @@ use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime};
 use tokio::sync::mpsc::Receiver;
 
-/// The cluster handles events this much before their time. A timer of the runtime takes a millisecond at least, and a
-/// write passes several links that are faster than that.
+/// How far ahead of the wall clock the cluster handles events. A runtime timer takes at least a millisecond, and a
+/// write crosses several simulated links that are faster than that.
 const LOOKAHEAD_US: Micros = 2_000;
-/// The most virtual time that is played at once, so that the server still answers while it catches up after a sleep.
+/// The maximum virtual time simulated in one step, so that the server stays responsive while it catches up after a
+/// sleep.
 const LONGEST_LEAP_US: Micros = 10_000_000;
-/// The time between two looks at the memory. At most ten notices are printed in it.
+/// The interval between memory checks. At most ten notices are printed per interval.
 const ROUND_US: Micros = 100_000;
-/// How long the server reads on after its end, for the last requests of a command.
+/// How long the server keeps reading after it is told to stop, to receive the command's last requests.
 const DRAIN_US: Micros = 200_000;
 
-/// The time since 1970. Clients take their timestamps from it, so the cluster follows it, too.
+/// Returns the wall-clock time since the Unix epoch. Clients take their timestamps from that clock, so the cluster
+/// follows it, too.
 pub(super) fn now_us() -> Micros {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as Micros
 }
 
 type ApiCall = Box<dyn FnOnce(&mut Gateway, &Ports) + Send>;
 
-/// What the tasks of the server tell the cluster.
+/// A message from a task of the server to the cluster's event loop.
 pub(super) enum Order {
     Connected(SocketId, Endpoint, SocketHandle),
     Frame(SocketId, Bytes),
-    /// The connection has ended. There is a reason if the client has made a mistake.
+    /// The connection has ended. Has a reason if an error caused that.
     Ended(SocketId, Option<String>),
     Call(ApiCall),
     Stop,
@@ -58,7 +60,7 @@ impl Cluster {
         }
     }
 
-    /// The virtual time that belongs to the wall clock.
+    /// Returns the virtual time that corresponds to the current wall-clock time.
     fn wall_us(&self) -> Micros {
         now_us().saturating_sub(self.gateway.world().setup().start_ms.cast_unsigned() * 1_000)
     }
@@ -91,7 +93,7 @@ impl Cluster {
                 Some(Order::Stop) => end_us = Some(now_us() + DRAIN_US),
                 None => {}
             }
-            // After a reset, the time has begun again.
+            // A reset restarts virtual time, so `target_us` may be stale.
             self.gateway
                 .play_events_until(target_us.min(self.wall_us()) + LOOKAHEAD_US);
             for notice in self.ports.follow(&mut self.gateway).await {
@@ -133,7 +135,7 @@ impl Cluster {
             (self.next_round_us, self.notices) = (now_us() + ROUND_US, 0);
             let used = memory_stats::memory_stats().map_or(0, |stats| stats.physical_mem as u64);
             self.gateway.set_memory(used);
-            // A server that is killed leaves a journal that can be replayed.
+            // Flush regularly, so that a killed server leaves a journal that can be replayed.
             self.gateway.storage.journal.flush();
             self.ports
                 .set_short_of_memory(used >= self.gateway.storage.limits.memory_bytes);

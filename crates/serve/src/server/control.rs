@@ -1,4 +1,5 @@
-//! What a test does with a running server. The HTTP API and a cluster in the test's process both use it.
+//! The operations with which a test controls a running server. The HTTP API and the in-process test cluster both use
+//! them.
 
 use super::cluster::{Order, now_us};
 use super::ports::Ports;
@@ -7,10 +8,10 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 
-/// The time between two looks at a condition.
+/// The interval at which a condition is polled.
 const LOOK_INTERVAL: Duration = Duration::from_millis(5);
 
-/// Each call returns `None` if the server has ended.
+/// A handle for running calls in the cluster's event loop. Each method returns `None` if the server has stopped.
 #[derive(Debug, Clone)]
 pub(super) struct Control(pub(super) mpsc::Sender<Order>);
 
@@ -26,14 +27,14 @@ impl Control {
         answer.await.ok()
     }
 
-    /// Runs a call that may start or end a broker in the loop of the cluster. Returns once the ports are as they should
-    /// be.
+    /// Runs a call that may start or stop a broker in the cluster's event loop. Returns once the ports are opened or
+    /// closed to match.
     pub(super) async fn change<R: Send + 'static>(
         &self,
         call: impl FnOnce(&mut Gateway) -> R + Send + 'static,
     ) -> Option<R> {
         let result = self.ask(|gateway, _| call(gateway)).await;
-        // The ports follow the brokers between two orders.
+        // The loop updates the ports between two messages, so an empty call waits for that.
         self.ask(|_, _| ()).await.and(result)
     }
 
@@ -42,7 +43,7 @@ impl Control {
             .await
     }
 
-    /// Waits until a condition holds. After `limit`, the error says what is the case instead.
+    /// Waits until a condition holds. Once `limit` has passed, fails with a description of the actual state.
     pub(super) async fn wait(&self, condition: &Condition, limit: Duration) -> Option<Result<(), String>> {
         let began = Instant::now();
         loop {

@@ -20,9 +20,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tower_http::services::ServeDir;
 
-/// The most bytes of the journal in one response.
+/// The maximum number of journal bytes in one response.
 const JOURNAL_BYTES: u64 = 1_000_000;
-/// How long a wait lasts without `timeout_ms`. A dead leader or member takes up to 45 s to be noticed.
+/// The timeout of `/api/wait` if the request has no `timeout_ms`. Detecting a dead leader or member takes up to 45 s.
 const WAIT_MS: u64 = 60_000;
 
 struct Api {
@@ -53,7 +53,7 @@ fn or_failure(status: StatusCode, result: Result<impl serde::Serialize, String>)
     result.map_or_else(|why| failure(status, &why), |value| Json(value).into_response())
 }
 
-/// Reads JSON, whatever the header says about its type. `curl -d` calls it a form.
+/// Parses the body as JSON, whatever its `Content-Type`, because `curl -d` labels it as form data.
 fn read<T: DeserializeOwned>(body: &str) -> Result<T, String> {
     serde_json::from_str(body).map_err(|error| error.to_string())
 }
@@ -87,7 +87,7 @@ pub(super) fn router(control: Control, visitors: Visitors, page: Option<PathBuf>
         None => router.fallback(get(super::page::file)),
     };
     router.layer(middleware::map_response(async |mut response: Response| {
-        // In a frame, another page could make a person click on a fault.
+        // Forbid framing, or another page could trick the user into clicking on a fault.
         let all = [
             ("x-frame-options", "DENY"),
             ("x-content-type-options", "nosniff"),
@@ -101,7 +101,7 @@ pub(super) fn router(control: Control, visitors: Visitors, page: Option<PathBuf>
     }))
 }
 
-/// Gives the errors of the web framework the form of our own.
+/// Converts the web framework's plain error responses to this API's JSON error format.
 async fn with_json_error(response: Response) -> Response {
     let (status, kind) = (response.status(), response.headers().get(header::CONTENT_TYPE));
     if status.is_success() || kind.is_some_and(|kind| kind == "application/json") {
@@ -170,7 +170,7 @@ async fn wait(State(api): State<Arc<Api>>, body: String) -> Response {
         Ok(asked) => asked,
         Err(why) => return failure(StatusCode::BAD_REQUEST, &why),
     };
-    // Some clients repeat a request after the status 408.
+    // A timeout gives 409, because some clients retry a request after a 408.
     let done = |result: Result<(), _>| or_failure(StatusCode::CONFLICT, result.map(|()| json!({ "done": true })));
     or_ended(
         api.control
@@ -211,7 +211,8 @@ async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Po
         if let Some(why) = journal.ended().and_then(|why| why.parse().ok()) {
             headers.insert("partitura-journal-ended", why);
         } else if from.saturating_add(bytes.len() as u64) >= journal.bytes() {
-            // More inputs can come in this very microsecond.
+            // More inputs can arrive in the current microsecond, so the journal is complete only up to the previous
+            // one.
             headers.insert("partitura-complete-until-us", world.now().saturating_sub(1).into());
         }
         (headers, bytes).into_response()

@@ -3,19 +3,19 @@
 use std::io;
 use tokio::process::Child;
 
-/// Why a server ends before its command.
+/// A signal that stops the server before the command under test has exited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Interruption {
-    /// A terminal sends it to the command, too.
+    /// Ctrl+C, which the terminal also sends to the command under test.
     CtrlC,
-    /// `docker stop` and `timeout` send SIGTERM only to the server.
+    /// SIGTERM, which `docker stop` and `timeout` send only to the server.
     #[cfg(unix)]
     Terminate,
 }
 
 #[cfg(unix)]
 impl Interruption {
-    /// Catches the signals from this call on.
+    /// Installs the signal handlers at once, and returns a future that resolves at the first SIGINT or SIGTERM.
     pub(super) fn catch() -> io::Result<impl Future<Output = Self>> {
         use tokio::signal::unix::{SignalKind, signal};
         let (mut interrupt, mut terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
@@ -27,7 +27,7 @@ impl Interruption {
         })
     }
 
-    /// Tells the command, so that it can end its own children.
+    /// Forwards SIGTERM to the command under test, so that it can stop its own child processes.
     pub(super) fn pass_on(self, command: &Child) {
         use nix::sys::signal::{Signal, kill};
         if let Some(id) = command.id().filter(|_| self == Self::Terminate) {
@@ -38,7 +38,7 @@ impl Interruption {
 
 #[cfg(not(unix))]
 impl Interruption {
-    /// Catches Ctrl+C from this call on.
+    /// Installs the Ctrl+C handler at once, and returns a future that resolves at the first Ctrl+C.
     pub(super) fn catch() -> io::Result<impl Future<Output = Self>> {
         let mut interrupt = tokio::signal::windows::ctrl_c()?;
         Ok(async move {

@@ -31,7 +31,7 @@ use tokio::process::{Child, Command};
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
 
-/// How long a command gets to end by itself after a signal.
+/// How long the command under test gets to exit after a signal, before it is killed.
 const GRACE: Duration = Duration::from_secs(2);
 
 /// What to serve, and where.
@@ -41,32 +41,34 @@ pub struct ServeOptions {
     pub scenario: (String, Vec<(String, String)>),
     /// The address to listen on.
     pub host: IpAddr,
-    /// The host that brokers name in their metadata. Without one, it is the address that a client has connected to.
+    /// The host that brokers advertise in their metadata. Defaults to the address that the client has connected to.
     pub advertised_host: Option<String>,
     /// The port of the first broker; 0 for any free ports.
     pub port: u16,
-    /// The port of the page and the API. Without one, it is 100 above `port`, or else any free one.
+    /// The port of the page and the HTTP API. Defaults to the first broker's port plus 100, or to any free port if that
+    /// is taken.
     pub http_port: Option<u16>,
-    /// With a certificate, the ports of the brokers speak only TLS.
+    /// The TLS certificate. If set, the broker ports accept only TLS.
     pub tls: Option<Certificate>,
-    /// With users, each client must authenticate with SASL.
+    /// The SASL users. If there are any, every client must authenticate.
     pub users: Users,
-    /// The folder with a built page, in the place of the program's own.
+    /// A directory with a built page, to serve instead of the program's own.
     pub page: Option<PathBuf>,
     /// The file for the journal, open for reading and writing. Without one, the journal is temporary.
     pub journal: Option<File>,
-    /// The bounds of its growth.
+    /// The limits on the server's memory, batch file and journal.
     pub limits: ServeLimits,
-    /// A program and its arguments. The server ends with it. Without one, it ends at Ctrl+C.
+    /// The command under test and its arguments. The server stops when it exits. If empty, the server runs until
+    /// Ctrl+C.
     pub command: Vec<OsString>,
 }
 
 impl ServeOptions {
-    /// Three brokers on free ports of this machine, with settings such as `num.partitions=6`. The memory has no limit,
-    /// because the test's own counts, too.
+    /// Returns options for three brokers on free local ports, with settings such as `num.partitions=6`. Memory is not
+    /// limited, because the test's own memory would count, too.
     ///
     /// # Errors
-    /// The mistake in a setting.
+    /// If a setting is invalid.
     pub fn for_test(settings: &[&str]) -> Result<Self, String> {
         let text = scenario::EMPTY_CLUSTER;
         Ok(Self {
@@ -93,18 +95,18 @@ impl ServeOptions {
 pub struct Ready {
     /// The value for `bootstrap.servers`.
     pub bootstrap: String,
-    /// The address of the HTTP API, without a path.
+    /// The base URL of the HTTP API, without a path.
     pub url: String,
-    /// The address of the page.
+    /// The URL of the live page.
     pub page: String,
-    /// The file with the certificate that clients have to trust, as PEM, if the server has made it.
+    /// The PEM file with the CA certificate that clients must trust, if the server generated it.
     pub authority: Option<PathBuf>,
 }
 
-/// How a server has ended.
+/// The result of a server that has stopped.
 #[derive(Debug, Clone)]
 pub struct Served {
-    /// The last verdict.
+    /// The final verdict of the run.
     pub verdict: ServeVerdict,
     /// The exit status of the command, if there was one.
     pub status: Option<ExitStatus>,
@@ -137,7 +139,7 @@ struct Server {
     control: Control,
     cluster: Cluster,
     inbox: mpsc::Receiver<Order>,
-    /// The file goes with the server.
+    /// Keeps the temporary CA certificate file alive. It is deleted when the server is dropped.
     _authority: Option<NamedTempFile>,
 }
 

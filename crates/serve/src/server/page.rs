@@ -1,4 +1,4 @@
-//! The built page. An optimised program has it inside, and any other reads it from `dist` in the project.
+//! The built web page. An optimised build embeds it, and any other build reads it from `dist` in the project.
 
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};

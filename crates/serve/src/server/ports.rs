@@ -1,4 +1,5 @@
-//! One port for each broker. It is open while the broker's process is there, or while its machine is silent.
+//! One listening port per broker. It is open while the broker's process exists, and also while its machine is powered
+//! off, so that clients get silence instead of a refused connection.
 
 use super::socket::{self, Shared};
 use crate::{Endpoint, Gateway};
@@ -17,7 +18,7 @@ pub(super) struct Ports {
     host: IpAddr,
     advertised: Option<String>,
     first: u16,
-    /// By broker.
+    /// The port of each broker, in broker order.
     ports: Vec<Port>,
     shared: Arc<Shared>,
 }
@@ -25,7 +26,7 @@ pub(super) struct Ports {
 enum Port {
     Open(JoinHandle<()>),
     Closed,
-    /// Another program has taken it meanwhile.
+    /// Another program took the port while it was closed.
     Taken,
 }
 
@@ -35,13 +36,14 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     } else {
         TcpSocket::new_v6()
     }?;
-    // A broker starts again while its old connections linger. On Windows the option means something else.
+    // A restarted broker must bind while its old connections linger. On Windows `SO_REUSEADDR` means something else.
     socket.set_reuseaddr(cfg!(unix))?;
     socket.bind(address)?;
     socket.listen(1_024)
 }
 
-/// Each connection is two open files, and a process gets only 256 or 1 024 unless it asks for more.
+/// Raises the limit on open files. Each connection uses two file descriptors, and by default a process gets only 256 or
+/// 1 024.
 fn allow_all_connections() {
     #[cfg(unix)]
     {
@@ -54,7 +56,7 @@ fn allow_all_connections() {
 }
 
 impl Ports {
-    /// Opens the ports of that many brokers. With 0 as the first port, it looks for free ones.
+    /// Opens consecutive ports for `brokers` brokers, starting at `first`. If `first` is 0, looks for a free range.
     pub(super) async fn open(
         (host, advertised): (IpAddr, Option<String>),
         first: u16,
@@ -77,7 +79,7 @@ impl Ports {
         let mut tries = if first == 0 { 100 } else { 1 };
         loop {
             if first == 0 {
-                // Below the ports that systems give to outgoing connections.
+                // Stay below the range of ephemeral ports.
                 this.first = 20_000 + (getrandom::u32().unwrap_or(tries) % 600) as u16 * 20;
             }
             let bind = |port| {
@@ -123,7 +125,7 @@ impl Ports {
         self.first + u16::from(broker.0) - 1
     }
 
-    /// A port with the host under which this machine finds it.
+    /// Returns `host:port`, with the advertised host or else an address at which this machine reaches the server.
     pub(super) fn address(&self, port: u16) -> String {
         let own = if self.host.is_unspecified() {
             Ipv4Addr::LOCALHOST.into()
@@ -151,7 +153,7 @@ impl Ports {
             .resize_with(gateway.world().brokers().count(), || Port::Closed);
         for (place, broker) in (0..self.ports.len()).zip((1..).map(BrokerId)) {
             let world = gateway.world();
-            // A machine without power refuses nothing.
+            // A powered-off machine does not refuse connections, so its port stays open.
             let is_there =
                 world.is_there(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
             let port = self.port(broker);

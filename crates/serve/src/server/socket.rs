@@ -15,14 +15,14 @@ use tokio::sync::Semaphore;
 use tokio::sync::mpsc::{self, Sender, UnboundedReceiver, UnboundedSender};
 use tokio_rustls::TlsAcceptor;
 
-/// A request up to this size is read even when the memory is short, so that a client gets Kafka's error for its write.
+/// The largest request that is still read when memory is low, so that a client gets a Kafka error for its write.
 const SMALL_REQUEST_BYTES: usize = 2 << 20;
-/// The time between two looks at a connection whose requests are not read, because too many are open.
+/// The interval at which a connection is checked for a hang-up while reading is paused at the in-flight limit.
 const HANG_UP_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a client may take to read one response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What all connections share.
+/// The state that all connection tasks share.
 pub(super) struct Shared {
     orders: Sender<Order>,
     tls: Option<TlsAcceptor>,
@@ -55,12 +55,12 @@ struct Flow {
 }
 
 impl SocketHandle {
-    /// A request is done without a response.
+    /// Releases the in-flight permit of a request that has no response.
     pub(super) fn read_on(&self) {
         self.flow.requests.add_permits(1);
     }
 
-    /// Queues a response, unless too many bytes wait already.
+    /// Queues a response. Fails if too many bytes are already waiting for the client to read them.
     pub(super) fn send(&self, frame: Bytes) -> Result<(), String> {
         if self.flow.unwritten_bytes.fetch_add(frame.len(), Ordering::Relaxed) > ServeLimits::UNREAD_BYTES {
             return Err("it does not read its responses".to_owned());
@@ -105,7 +105,8 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
     _ = shared.orders.send(Order::Ended(id, why)).await;
 }
 
-/// A second handle of the socket shows a hang-up while the first one is not read, also below TLS.
+/// Returns the stream with a second handle to its socket. That handle detects a hang-up while the stream is not being
+/// read, even under TLS.
 fn with_copy(stream: TcpStream) -> io::Result<(TcpStream, std::net::TcpStream)> {
     let stream = stream.into_std()?;
     Ok((TcpStream::from_std(stream.try_clone()?)?, stream))
@@ -126,7 +127,7 @@ async fn talk(
     }
 }
 
-/// Reads until the connection ends. Returns a reason if the client has made a mistake.
+/// Reads request frames until the connection ends. Returns a reason if the client announced an oversized request.
 async fn read(
     mut stream: impl AsyncRead + Unpin,
     copy: &std::net::TcpStream,
@@ -142,7 +143,8 @@ async fn read(
         tokio::select! {
             biased;
             permit = flow.requests.acquire() => permit.ok()?.forget(),
-            // No answer can reach it now. The cluster must learn that, so the rest is read without a wait.
+            // No response can reach the client now. The cluster must learn that, so read the remaining requests without
+            // waiting for permits.
             () = hung_up(copy) => {}
         }
         let size = stream.read_u32().await.ok()? as usize;
@@ -157,7 +159,7 @@ async fn read(
             ));
         }
         hint = "";
-        // Memory is taken as the bytes come, not as they are announced.
+        // Allocate as the bytes arrive, instead of trusting the announced size.
         let mut frame = Vec::with_capacity(size.min(64 << 10));
         if (&mut stream).take(size as u64).read_to_end(&mut frame).await.ok()? < size {
             return None;

@@ -31,15 +31,15 @@ impl TestCluster {
     /// Starts three brokers without a topic.
     ///
     /// # Errors
-    /// If the system has no free ports, or no room for a temporary file.
+    /// If the system has no free ports, or a temporary file cannot be created.
     pub fn start() -> Result<Self, String> {
         Self::with_options(ServeOptions::for_test(&[])?)
     }
 
-    /// Starts a cluster with other settings, with users or with TLS. It runs no command.
+    /// Starts a cluster with other settings, with users or with TLS. `options.command` is ignored.
     ///
     /// # Errors
-    /// Those of [`crate::serve`].
+    /// The same as for [`crate::serve`].
     pub fn with_options(options: ServeOptions) -> Result<Self, String> {
         let ((tell, started), (stop, stopped)) = (mpsc::channel(), oneshot::channel());
         let runtime = super::runtime()?;
@@ -69,25 +69,25 @@ impl TestCluster {
         &self.ready.bootstrap
     }
 
-    /// All its addresses, and the file of its authority.
+    /// The addresses of the cluster, and the file with its CA certificate.
     pub fn ready(&self) -> &Ready {
         &self.ready
     }
 
-    /// Does an action, such as `leader:crash`.
+    /// Performs an action, such as `leader:crash`.
     ///
     /// # Errors
-    /// Why it is not done.
+    /// If the action is invalid, is rejected or has no effect.
     pub fn act(&self, action: &str) -> Result<(), String> {
         let (control, action) = (self.control.clone(), action.to_owned());
         let done = self.call(async move { control.change(move |gateway| gateway.act(&action)).await })?;
         done.map_err(|error| error.to_string())
     }
 
-    /// Orders an error for the next requests of a kind.
+    /// Injects an error into the next matching requests.
     ///
     /// # Errors
-    /// The mistake in the order.
+    /// If the injection is invalid, or too many are pending.
     pub fn inject_error(&self, order: ErrorOrder) -> Result<(), String> {
         let control = self.control.clone();
         self.call(async move { control.ask(|gateway, _| gateway.inject_error(order)).await })?
@@ -96,7 +96,7 @@ impl TestCluster {
     /// Waits until a condition holds.
     ///
     /// # Errors
-    /// After `limit`: what is the case instead.
+    /// If it still does not hold after `limit`. The message describes the actual state.
     pub fn wait(&self, condition: Condition, limit: Duration) -> Result<(), String> {
         let control = self.control.clone();
         self.call(async move { control.wait(&condition, limit).await })?
@@ -111,10 +111,10 @@ impl TestCluster {
         self.call(async move { control.ask(|gateway, _| gateway.verdict()).await })
     }
 
-    /// Returns the last verdict, and leaves an empty cluster on the same ports.
+    /// Restarts the scenario on the same ports, and returns the final verdict of the old run.
     ///
     /// # Errors
-    /// If there is no room for a temporary file.
+    /// If a temporary file cannot be created.
     pub fn reset(&self) -> Result<ServeVerdict, String> {
         let control = self.control.clone();
         self.call(async move { control.reset().await })?

@@ -1,4 +1,4 @@
-//! TLS on the ports of the brokers. `rustls` speaks it, and `rcgen` makes a certificate.
+//! TLS on the broker ports. `rustls` implements it, and `rcgen` generates a certificate.
 
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair, KeyUsagePurpose};
 use std::io::Write as _;
@@ -13,11 +13,11 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 /// The certificate of the brokers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Certificate {
-    /// The server makes one, and an authority that clients have to trust. No key is written to a file.
+    /// The server generates a certificate, and a CA that clients must trust. No key is written to a file.
     Made,
-    /// The certificate is in files, as PEM.
+    /// The certificate and its key are read from PEM files.
     Given {
-        /// The certificate, and then those of its issuers.
+        /// The file with the certificate, followed by those of its issuers.
         chain: PathBuf,
         /// The certificate's private key, without a password.
         key: PathBuf,
@@ -27,7 +27,8 @@ pub enum Certificate {
 type Identity = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
 
 impl Certificate {
-    /// What ends TLS for these host names, and the file with a new authority's certificate.
+    /// Returns the TLS acceptor. A generated certificate is valid for `names`, and comes with a temporary file that
+    /// holds its CA certificate.
     pub(super) fn load(&self, names: Vec<String>) -> Result<(TlsAcceptor, Option<NamedTempFile>), String> {
         let ((chain, key), authority) = match self {
             Self::Given { chain, key } => (read(chain, key)?, None),
@@ -64,7 +65,7 @@ fn read(chain: &Path, key: &Path) -> Result<Identity, String> {
         return Err(format!("{}: it has no certificate in the format PEM", chain.display()));
     }
     let text = std::fs::read(key).map_err(|error| format!("{}: {error}", key.display()))?;
-    // The error of the reader may quote a line of the key.
+    // Drop the parser's error, because it may quote a line of the key.
     let key = PrivateKeyDer::from_pem_slice(&text).map_err(|_| {
         format!(
             "{}: it has no private key in the format PEM, without a password",

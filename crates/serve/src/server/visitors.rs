@@ -1,9 +1,9 @@
-//! Who may use the HTTP API: programs, and the server's own page. Another web page may not.
+//! Access control for the HTTP API. Programs and the server's own page may use it, but other web pages may not.
 
 use axum::http::{HeaderMap, header};
 use std::net::IpAddr;
 
-/// The names of the server, and the secret for actions from other machines.
+/// The access rules of the HTTP API: the server's advertised host, and the token that actions from other machines need.
 #[derive(Debug)]
 pub(super) struct Visitors {
     advertised_host: Option<String>,
@@ -22,7 +22,7 @@ impl Visitors {
         &self.token
     }
 
-    /// A browser names the page that asks. That page must be ours, under a name that no stranger controls.
+    /// Rejects cross-origin browser requests, and requests for a host name that a stranger could control.
     pub(super) fn check_page(&self, headers: &HeaderMap) -> Result<(), &'static str> {
         let value = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
         let host = value(header::HOST.as_str()).unwrap_or_default();
@@ -40,7 +40,8 @@ impl Visitors {
         is_own.then_some(()).ok_or("another web page must not use this server")
     }
 
-    /// In a class, everyone may look. Only the machine itself, and those who have the token, may cause faults.
+    /// Whether the peer may cause faults: only from this machine, or with the token. Reading is open to all, as in a
+    /// classroom.
     pub(super) fn may_act(&self, peer: IpAddr, headers: &HeaderMap) -> bool {
         let given = headers
             .get(header::AUTHORIZATION)

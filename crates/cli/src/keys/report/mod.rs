@@ -98,8 +98,8 @@ struct Partition {
 struct Hottest {
     key: String,
     share_permille: u32,
-    /// The largest number of partitions for which this key alone is not more than a fair share of a partition. `None`
-    /// if it is more than that even with two partitions.
+    /// The highest partition count at which this key alone fits into one partition's fair share of the load. `None` if
+    /// the key exceeds a fair share even with two partitions.
     fits_until: Option<u64>,
 }
 
@@ -111,7 +111,7 @@ struct Then {
     moved_weight_permille: u32,
     expected_permille: u32,
     only_into_new: bool,
-    /// The heaviest keys that move.
+    /// The heaviest keys that move to another partition when the partition count changes.
     moves: Vec<Move>,
 }
 
@@ -133,7 +133,8 @@ struct Salt {
     share_permille: Vec<u32>,
 }
 
-/// The keys about which a client and Java's client disagree.
+/// How many keys a client library sends to a different partition than the Java client does, and their share of the
+/// weight.
 #[derive(Debug, Serialize)]
 struct Client {
     client: &'static str,
@@ -141,7 +142,7 @@ struct Client {
     weight_elsewhere_permille: u32,
 }
 
-/// The numbers for which the report is computed.
+/// The parameters of the report: the current partition count, the new count if any, and the number of keys to list.
 #[derive(Clone, Copy, Debug)]
 struct For {
     now: u32,
@@ -319,7 +320,7 @@ fn clients(import: &Import, partitions: u32) -> Vec<Client> {
     against_java.collect()
 }
 
-/// Writes a number with all of its digits.
+/// Serializes a decimal string as a raw JSON number, so that no digits are lost.
 fn number<S: Serializer>(digits: &Option<String>, serializer: S) -> Result<S::Ok, S::Error> {
     let raw = digits.clone().map(RawValue::from_string).transpose();
     raw.map_err(S::Error::custom)?.serialize(serializer)

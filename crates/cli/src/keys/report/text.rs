@@ -177,7 +177,7 @@ impl Salt {
     }
 }
 
-/// The number of characters shown of a long key, from its start and from its end. Keys mostly differ at their end.
+/// The number of leading and trailing characters that are shown of a long key. Keys mostly differ at their end.
 const SHOWN: [usize; 2] = [16, 44];
 
 /// Puts a key in quotes, on one line and shortened.

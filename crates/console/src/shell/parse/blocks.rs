@@ -1,4 +1,5 @@
-//! Reads loops, `if` and commands in brackets. Their commands stay text, because their variables change.
+//! Parses loops, `if` and commands in brackets. Their bodies are kept as text, because variables must be expanded each
+//! time they run.
 
 use super::{Parser, Unparsed};
 use crate::shell::arithmetic::expand_range;
@@ -8,7 +9,7 @@ const LOOPS: Unparsed = Unparsed::Wrong(
     "This terminal has three loops: for NAME in WORDS, while COMMAND, and until COMMAND. Each has do … done after it.",
 );
 
-/// Finds the place at which `is_end` first holds for the text from there on. It skips what is in quotes.
+/// Returns the first byte index outside quotes at which `is_end(before, rest)` holds, or `Incomplete` if there is none.
 fn find_unquoted(text: &str, mut is_end: impl FnMut(&str, &str) -> bool) -> Result<usize, Unparsed> {
     let (mut quote, mut characters) = (None, text.char_indices());
     while let Some((at, next)) = characters.next() {
@@ -29,7 +30,7 @@ fn starts_with_word(text: &str, word: &str) -> bool {
     after.is_some_and(|next| next.is_whitespace() || ";|&<>)(".contains(next))
 }
 
-/// Whether `rest` begins with this word, in the place of a command.
+/// Whether `rest` begins with `word` at a position where a command can start.
 fn is_keyword(mut before: &str, rest: &str, word: &str) -> bool {
     if !starts_with_word(rest, word) {
         return false;
@@ -44,7 +45,7 @@ fn is_keyword(mut before: &str, rest: &str, word: &str) -> bool {
         .ends_with([';', '\n', '&'])
 }
 
-/// Splits a text before the first of these keywords that is in no inner `if`.
+/// Splits `text` before the first of these keywords that is not inside a nested `if`.
 fn split_at_keyword<'t>(text: &'t str, words: &[&str]) -> Option<(&'t str, &'t str)> {
     let mut depth = 0;
     let at = find_unquoted(text, |before, rest| {
@@ -54,11 +55,11 @@ fn split_at_keyword<'t>(text: &'t str, words: &[&str]) -> Option<(&'t str, &'t s
     Some(text.split_at(at.ok()?))
 }
 
-/// `text` is what stands between `if` and `fi`.
+/// Parses an `if` statement, given the text between `if` and `fi`.
 fn if_program(text: &str) -> Result<Program, Unparsed> {
     let wrong = Unparsed::Wrong("Write if COMMAND; then COMMANDS; else COMMANDS; fi.");
     let (condition, rest) = split_at_keyword(text, &["then"]).ok_or(wrong)?;
-    // The `;` keeps an `if` right after `then` in the place of a command.
+    // The `;` makes an `if` right after `then` count as a keyword.
     let rest = format!(";{}", &rest["then".len()..]);
     let (chosen, other) = split_at_keyword(&rest, &["else", "elif"]).unwrap_or((&rest, ""));
     let on_failure = match other.strip_prefix("elif") {
@@ -74,7 +75,8 @@ fn if_program(text: &str) -> Result<Program, Unparsed> {
 }
 
 impl Parser<'_> {
-    /// Takes the text up to where as many `close` as `open` have come, and one more.
+    /// Consumes the text up to the `close` that matches an already consumed `open`, and returns it without that
+    /// `close`. `counts` recognises both delimiters.
     fn balanced(&mut self, open: &str, close: &str, counts: fn(&str, &str, &str) -> bool) -> Result<String, Unparsed> {
         let (text, mut depth) = (self.ahead().collect::<String>(), 1);
         let at = find_unquoted(&text, |before, rest| {
@@ -85,7 +87,7 @@ impl Parser<'_> {
         Ok(text[..at].to_owned())
     }
 
-    /// The text between a `(` that is taken, and its `)`.
+    /// Consumes and returns the text up to the `)` that matches an already consumed `(`.
     pub(super) fn until_bracket(&mut self) -> Result<String, Unparsed> {
         self.balanced("(", ")", |_, rest, bracket| rest.starts_with(bracket))
     }
@@ -99,7 +101,7 @@ impl Parser<'_> {
         starts_with_word(&self.ahead().take(word.len() + 1).collect::<String>(), word) && self.take(word)
     }
 
-    /// Reads a loop, an `if` or a bracket, if one comes next.
+    /// Parses a loop, an `if` or commands in brackets, if one of them comes next.
     pub(super) fn block(&mut self) -> Result<Option<Program>, Unparsed> {
         if self.take("(") {
             return Ok(Some(Program::once(&self.until_bracket()?)));
@@ -144,7 +146,8 @@ impl Parser<'_> {
         }))
     }
 
-    /// Reads the rest of `while COMMAND` or `until COMMAND`. It leaves `while read` and `while true` alone.
+    /// Parses the rest of a `while COMMAND` or `until COMMAND` loop. Returns `None` for `while read` and `while true`,
+    /// which the caller handles.
     fn loop_with_condition(&mut self, is_while: bool) -> Result<Option<Program>, Unparsed> {
         let text: String = self.ahead().collect();
         let condition = &text[..find_unquoted(&text, |before, rest| is_keyword(before, rest, "do"))?];
@@ -162,7 +165,7 @@ impl Parser<'_> {
         Ok(Some(Program::branching(condition, branch)))
     }
 
-    /// The words before `do`. There are none if an operator is among them.
+    /// Parses the words of a loop header, up to `do`. Returns an empty list if the header contains an operator.
     fn loop_head(&mut self) -> Result<Vec<String>, Unparsed> {
         let (mut words, mut is_plain, mut has_ended) = (Vec::new(), true, false);
         loop {

@@ -1,5 +1,5 @@
-//! Reads a command line: quotes, variables, pipes, redirections, here-documents and loops. The libraries for this
-//! either only split words, or are whole shells.
+//! Parses a command line: quotes, variables, pipes, redirections, here-documents and loops. Existing libraries either
+//! only split words or are whole shells.
 
 mod blocks;
 mod words;
@@ -10,21 +10,21 @@ use super::{Files, Program};
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Stage {
     pub(crate) words: Vec<String>,
-    /// A loop, or commands in brackets. Then there are no words.
+    /// A compound command, such as a loop or commands in brackets. If this is set, `words` is empty.
     pub(crate) block: Option<Program>,
-    /// `< FILE`.
+    /// The file that standard input is redirected from (`< FILE`).
     pub(crate) from: Option<String>,
-    /// The text of `<<END` or `<<<`.
+    /// The text of a here-document (`<<END`) or a here-string (`<<<`).
     pub(crate) here: Option<String>,
-    /// `> FILE`, and whether it is `>>`.
+    /// The file that standard output is redirected to (`> FILE`), and whether to append (`>>`).
     pub(crate) to: Option<(String, bool)>,
-    /// `2> FILE`; `&1` for standard output.
+    /// The file that standard error is redirected to (`2> FILE`), or `&1` for standard output.
     pub(crate) errors_to: Option<String>,
-    /// Whether an `&` follows.
+    /// Whether the command is followed by `&`.
     pub(crate) is_background: bool,
-    /// Whether a `!` stands before the pipeline that it begins.
+    /// Whether the pipeline that starts with this command is negated with `!`.
     pub(crate) is_negated: bool,
-    /// The variables in its words that have no value.
+    /// The unset variables that the command refers to.
     pub(crate) unset: Vec<String>,
 }
 
@@ -34,7 +34,7 @@ impl Stage {
     }
 }
 
-/// When the next pipeline runs.
+/// The condition for running the next pipeline: `;`, `&&` or `||`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Then {
     Always,
@@ -46,18 +46,18 @@ pub(crate) enum Then {
 pub(crate) enum Unparsed {
     /// A quote, a here-document, a loop or a `\` continues on the next line.
     Incomplete,
-    /// The output of these commands in `$(…)` is needed first.
+    /// These commands in a `$(…)` must run first, because parsing needs their output.
     Needs(String),
     Wrong(&'static str),
 }
 
 struct Parser<'v> {
-    /// The rest of the text, backwards.
+    /// The unparsed text in reverse order, so that `pop` gives the next character.
     rest: Vec<char>,
     variables: &'v Files,
-    /// The outputs of the `$(…)` that are still to come. `None` takes each for empty.
+    /// The outputs for the remaining `$(…)` substitutions. With `None`, each one expands to nothing.
     outputs: Option<&'v [String]>,
-    /// The words that are complete, and the one that is being read.
+    /// The completed words. The word being read is in `word`.
     words: Vec<String>,
     word: Option<String>,
     unset: Vec<String>,
@@ -67,8 +67,9 @@ const OPERATORS: [&str; 18] = [
     "&&", "||", "|", ";", "\n", "<<<", "<<", "<", "2>>", "2>", "&>", ">&2", "1>&2", "1>", ">>", ">", "#", "&",
 ];
 
-/// Reads the first pipeline. Returns it, what follows it, and the rest of the text. `outputs` has those of its first
-/// `$(…)`; with `None` only the form of the text is checked.
+/// Parses the first pipeline of `text`. Returns its commands, the condition for running the next pipeline, and the
+/// remaining text. `outputs` holds the known outputs of its `$(…)` substitutions, in order. With `None`, only the
+/// syntax is checked.
 pub(crate) fn first_pipeline(
     text: &str,
     variables: &Files,
@@ -139,7 +140,7 @@ impl Parser<'_> {
         self.ahead().take(text.len()).eq(text.chars())
     }
 
-    /// Takes a text of ASCII characters, if it comes next.
+    /// Consumes the ASCII string `text` if it comes next, and returns whether it did.
     fn take(&mut self, text: &str) -> bool {
         let is_next = self.is_next(text);
         self.skip(if is_next { text.len() } else { 0 });
@@ -150,7 +151,7 @@ impl Parser<'_> {
         self.rest.truncate(self.rest.len().saturating_sub(characters));
     }
 
-    /// Also skips what continues a line: `\`, the `^` of cmd.exe, and the backtick of PowerShell.
+    /// Skips spaces and line continuations: `\`, the `^` of cmd.exe, and the backtick of PowerShell.
     fn skip_spaces(&mut self) -> Result<(), Unparsed> {
         let is_space = |next: &char| *next != '\n' && next.is_whitespace();
         loop {
@@ -163,7 +164,7 @@ impl Parser<'_> {
             match after {
                 None => return Err(Unparsed::Incomplete),
                 Some('\n') => self.skip(spaces + 2),
-                // A page has put the lines together.
+                // A web page has joined the lines and left the backslash in.
                 Some(_) if mark == '\\' && spaces > 0 => self.skip(1),
                 Some(_) => return Ok(()),
             }
@@ -195,7 +196,7 @@ impl Parser<'_> {
             .collect();
         let is_assignment = raw.contains('=') && stage.words.iter().all(|word| word.contains('=') || word == "export");
         let mut words = self.read_words(!is_assignment)?;
-        // A tutorial has set this variable on an earlier page. Any host will do.
+        // The variable is unset because a tutorial set it on an earlier page. Any host name works here.
         let follows_option = matches!(
             stage.words.last().map(String::as_str),
             Some("--bootstrap-server" | "-b")

@@ -17,7 +17,8 @@ impl Parser<'_> {
         is_short.then_some(()).ok_or(Unparsed::Wrong("A word can have 2 MB."))
     }
 
-    /// The length of a placeholder such as `<broker-host>`, if one comes next. It is no redirection.
+    /// Returns the length in characters of a placeholder such as `<broker-host>`, if one comes next. A placeholder is
+    /// not a redirection.
     pub(super) fn placeholder_length(&self) -> Option<usize> {
         let is_inside = |next: &char| next.is_alphanumeric() || "_-:, ".contains(*next);
         let inside: String = self
@@ -29,7 +30,8 @@ impl Parser<'_> {
         (length > 0 && is_name && self.ahead().nth(length + 1) == Some('>')).then_some(length + 2)
     }
 
-    /// Reads up to the next space or operator. A variable outside of quotes can give several words, or none.
+    /// Reads up to the next space or operator. With `splits`, an unquoted variable can expand to several words, or to
+    /// none.
     pub(super) fn read_words(&mut self, splits: bool) -> Result<Vec<String>, Unparsed> {
         let raw: String = self
             .ahead()
@@ -37,7 +39,7 @@ impl Parser<'_> {
             .take(300)
             .collect();
         let has_escapes = !is_windows_path(&raw);
-        // The kind of the open quote, and the characters that close it. A blog has typographic ones.
+        // The kind of the open quote, and the characters that close it. Blogs use typographic quotes.
         let mut quote: Option<(char, &str)> = None;
         loop {
             if let Some(length) = self.placeholder_length().filter(|_| quote.is_none()) {
@@ -89,7 +91,7 @@ impl Parser<'_> {
         quote.map_or(Ok(std::mem::take(&mut self.words)), |_| Err(Unparsed::Incomplete))
     }
 
-    /// A here-document with the values of its variables. It uses up the rest of the text.
+    /// Expands the variables in a here-document. Discards the parser's remaining input.
     pub(super) fn expand(&mut self, text: &str) -> Result<String, Unparsed> {
         self.rest = text.chars().rev().collect();
         self.word = Some(String::new());
@@ -114,7 +116,7 @@ impl Parser<'_> {
         Ok(text)
     }
 
-    /// The value of what begins with `$`, with a backtick, or with the `%` of cmd.exe.
+    /// Parses the expansion that starts with `mark` (`$`, a backtick, or the `%` of cmd.exe), and returns its value.
     fn value_after(&mut self, mark: char) -> Result<String, Unparsed> {
         if mark == '`' {
             let commands = self.take_until('`')?;

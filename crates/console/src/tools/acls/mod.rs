@@ -79,7 +79,7 @@ fn run(call: &mut Call) -> Outcome {
     Ok(())
 }
 
-/// `AclCommandOptions.checkArgs`.
+/// Validates the options and returns the action (`AclCommandOptions.checkArgs`).
 fn check(call: &Call) -> Outcome<&'static str> {
     let (options, has) = (&call.options, |name| call.options.has(name));
     match options.among("bootstrap-server bootstrap-controller").len() {
@@ -110,7 +110,7 @@ fn check(call: &Call) -> Outcome<&'static str> {
     })
 }
 
-/// `AccessControlEntry.toString`.
+/// Formats an ACL as `AccessControlEntry.toString` does.
 fn entry(acl: &Acl) -> String {
     format!(
         "(principal={}, host={}, operation={}, permissionType={})",
@@ -169,7 +169,7 @@ fn add(call: &mut Call, pattern: &Pattern, mut acls: Vec<Acl>) -> Outcome {
     alter(call, &acls, true)
 }
 
-/// Without entries, it removes all ACLs that the pattern selects.
+/// Removes the ACLs that match `pattern` and one of `entries`. If `entries` is empty, removes all that match `pattern`.
 fn remove(call: &mut Call, pattern: &Pattern, entries: &[Acl]) -> Outcome {
     if !call.options.has("force") {
         let what = match entries {

@@ -1,4 +1,4 @@
-//! The resources and the ACLs that the options of `kafka-acls` stand for.
+//! Turns the options of `kafka-acls` into resource patterns and ACLs.
 
 use crate::call::Call;
 use crate::hash_order::sorted;
@@ -7,7 +7,7 @@ use crate::thrown::{Outcome, Thrown, usage};
 use partitura_engine::wire::{Acl, AclOperation, PatternType, ResourceType};
 use partitura_format::joined;
 
-/// `ResourcePatternFilter`.
+/// A filter that selects ACLs by resource type, name and pattern type (`ResourcePatternFilter`).
 pub(super) struct Pattern {
     resource_type: ResourceType,
     pub(super) name: String,
@@ -42,7 +42,7 @@ impl std::fmt::Display for Pattern {
     }
 }
 
-/// `DescribeConfigs` becomes `DESCRIBE_CONFIGS`.
+/// Converts a name to the form of a Java constant: `DescribeConfigs` becomes `DESCRIBE_CONFIGS`.
 pub(super) fn constant(name: &str) -> String {
     let mut text = String::new();
     for letter in name.chars() {
@@ -75,7 +75,8 @@ pub(super) fn principals(call: &Call, option: &str) -> Outcome<Vec<String>> {
     }
 }
 
-/// The resources. `--producer` and `--consumer` ignore those on which they give no right.
+/// Returns the resource patterns that the options name. `--producer` and `--consumer` skip the resources on which they
+/// grant no permission.
 pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<Pattern>> {
     const OPTION: &str = "resource-pattern-type";
     let given = call.options.value(OPTION)?.unwrap_or("literal".to_owned());
@@ -117,7 +118,7 @@ pub(super) fn patterns(call: &Call, action: &str) -> Outcome<Vec<Pattern>> {
     Ok(patterns)
 }
 
-/// The names of the operations for a type of resource, in lower case.
+/// Returns the operations that the options select for a resource type, in lower case.
 fn operations(call: &Call, resource_type: ResourceType) -> Vec<String> {
     if call.options.among("producer consumer").is_empty() {
         let given = joined(trimmed(call, "operation"), " ").to_ascii_lowercase();
@@ -142,7 +143,7 @@ fn operations(call: &Call, resource_type: ResourceType) -> Vec<String> {
     )
 }
 
-/// One ACL for each principal, host and operation.
+/// Builds the ACLs that the options describe for `pattern`: one for each principal, host and operation.
 pub(super) fn entries(call: &Call, pattern: &Pattern) -> Outcome<Vec<Acl>> {
     let Pattern {
         resource_type,

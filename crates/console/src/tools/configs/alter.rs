@@ -71,7 +71,8 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         check_together(call, name, &changes).map_err(Thrown::in_future)?;
     }
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
-    // Of a user and a client, the tool names the first type. With short options it prefers one with a name.
+    // Given both a user and a client, the tool reports the first `--entity-type`. With the shorthand options it prefers
+    // a named entity.
     let first = call.options.values("entity-type").into_iter().next();
     let named = entities.iter().rev().min_by_key(|one| match &first {
         Some(kind) => one.kind != *kind,
@@ -89,7 +90,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     Ok(())
 }
 
-/// Returns the value as Kafka shows it.
+/// Validates a topic config, and returns its value as Kafka displays it.
 pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thrown> {
     let is_known = ConfigDefinition::of_topics().any(|definition| definition.name == name);
     wire::check_topic_config(name, value).map_err(|message| match is_known {
@@ -98,7 +99,8 @@ pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thro
     })
 }
 
-/// What the controller checks in the configs of a topic, beyond their types. The topic need not exist.
+/// Validates the configs of a topic in combination, as the controller does after checking their types. The topic need
+/// not exist.
 pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Result<(), Thrown> {
     let set: Vec<_> = configs
         .iter()
@@ -111,7 +113,7 @@ pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Resu
         .map_err(|message| Thrown::api("InvalidConfiguration", &message))
 }
 
-/// Says which of these configs change nothing in the run.
+/// Prints a hint about the changed configs that have no effect on the simulation.
 pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Fields) {
     if changes
         .iter()
@@ -130,7 +132,7 @@ pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Field
     }
 }
 
-/// The configs to set, and without a value those to delete.
+/// Parses the config changes from the options. An entry without a value is a deletion.
 fn changes(call: &Call) -> Outcome<Fields> {
     match call.options.among("add-config add-config-file delete-config")[..] {
         [] => {
@@ -159,7 +161,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
                  \"key=[val1,val2]\" to group values which contain commas.",
             );
         };
-        // Of two values for a name the last one counts.
+        // If a config is given twice, the last value wins.
         changes.0.retain(|(earlier, _)| earlier != name.trim());
         changes.set(name.trim(), &value.replace(['[', ']'], "").trim());
     }

@@ -1,5 +1,5 @@
-//! The dynamic configs of brokers for security and for single listeners (`DynamicBrokerConfig`, KIP-226). Security is
-//! not simulated, so they are only stored, and most of them without their value: an action is in the link.
+//! Dynamic broker configs for security and for individual listeners (`DynamicBrokerConfig`, KIP-226). They are stored
+//! but not simulated. Most values are masked, because actions are saved in the run's link.
 
 use crate::call::Call;
 use crate::thrown::Thrown;
@@ -8,7 +8,8 @@ use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
 use partitura_format::joined;
 
-/// `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a listener's SASL mechanism.
+/// The name, type and default of each security config: `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a
+/// listener's SASL mechanism.
 const OF_SECURITY: &str = "listeners LIST PLAINTEXT://:9092
 listener.security.protocol.map STRING _
 principal.builder.class CLASS _
@@ -50,12 +51,12 @@ ssl.truststore.location STRING _
 ssl.truststore.password PASSWORD _
 ssl.truststore.type STRING JKS";
 
-/// What is stored in place of a value.
+/// The placeholder that is stored instead of a value that may be secret.
 const HIDDEN: &str = "(hidden)";
-/// The values that are no secret.
+/// The values of security configs that are not secret, and are stored unmasked.
 const PLAIN: [&str; 6] = ["JKS", "PKCS12", "PEM", "none", "requested", "required"];
 
-/// The name after `listener.name.NAME.`.
+/// Strips the `listener.name.NAME.` prefix from a config name. Returns `None` if there is no such prefix.
 fn after_listener(name: &str) -> Option<&str> {
     Some(name.strip_prefix("listener.name.")?.split_once('.')?.1)
 }
@@ -66,7 +67,8 @@ fn of_security(name: &str) -> Option<ConfigDefinition> {
     named(after_listener(name).unwrap_or(name)).or_else(after_mechanism)
 }
 
-/// The definition of a config of a broker that can be changed, with or without a listener before its name.
+/// Returns the definition of a dynamic broker config, with or without a listener prefix. Returns `None` for a static or
+/// unknown config.
 pub(super) fn definition(name: &str) -> Option<ConfigDefinition> {
     let base = after_listener(name).unwrap_or(name);
     of_security(name).or_else(|| ConfigDefinition::of_brokers().find(|definition| definition.synonym() == base))
@@ -76,7 +78,8 @@ pub(super) fn is_for_security(name: &str) -> bool {
     of_security(name).is_some()
 }
 
-/// The value to store.
+/// Returns the value to store for a broker config: a placeholder if it may be secret, and otherwise the validated
+/// value.
 pub(super) fn kept_value(name: &str, value: &str) -> Result<String, Thrown> {
     match definition(name) {
         Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN }.to_owned()),
@@ -87,7 +90,8 @@ pub(super) fn kept_value(name: &str, value: &str) -> Result<String, Thrown> {
     }
 }
 
-/// `DynamicBrokerConfig.validateConfigs`. `id` is empty for the default of all brokers.
+/// Rejects configs that lack a required listener prefix or broker id (`DynamicBrokerConfig.validateConfigs`). `id` is
+/// empty for the cluster-wide default.
 pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
     let set = |is_wrong: fn(&str) -> bool| {
         let wrong = changes.iter().filter(|(name, value)| value.is_some() && is_wrong(name));
@@ -122,7 +126,7 @@ pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
     Err(Thrown::api("InvalidRequest", &message).in_future())
 }
 
-/// The dynamic listener configs that a broker has. With an empty id, the defaults of the cluster.
+/// Returns the dynamic listener and security configs of broker `id`, or the cluster-wide defaults if `id` is empty.
 pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
     let source = if id.is_empty() {
         "DYNAMIC_DEFAULT_BROKER_CONFIG"

@@ -17,7 +17,7 @@ use partitura_engine::wire::{ConfigDefinition, check_topic_name};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
-/// The names of the configs of groups or of topics.
+/// Returns the names of all group configs if `of_group` is set, and otherwise those of all topic configs.
 pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
     let of_groups = ConfigDefinition::of_groups().filter(move |_| of_group);
     let of_topics = ConfigDefinition::of_topics().filter(move |_| !of_group);
@@ -69,7 +69,7 @@ pub(super) static TOOL: Tool = Tool {
 
 const TYPES: &str = "broker-loggers, topics, clients, users, brokers, ips, client-metrics, groups";
 
-/// An entity type, with a name if one was given. The default has an empty name.
+/// A config entity: its type, and its name if one was given. The default entity has an empty name.
 #[derive(Debug, Clone)]
 struct Entity {
     kind: String,
@@ -77,7 +77,7 @@ struct Entity {
 }
 
 impl Entity {
-    /// The type without its plural.
+    /// The entity type in the singular, such as `topic`.
     fn singular(&self) -> &str {
         self.kind.strip_suffix('s').unwrap_or(&self.kind)
     }
@@ -87,7 +87,7 @@ impl Entity {
     }
 }
 
-/// The resource of the entities in the cluster's metadata: `users/alice/clients/shop`.
+/// Returns the resource path of the entities in the cluster metadata, such as `users/alice/clients/shop`.
 fn resource(entities: &[Entity]) -> String {
     let part = |entity: &Entity| {
         format!(
@@ -119,7 +119,8 @@ fn run(call: &mut Call) -> Outcome {
     describe::describe(call, &entities)
 }
 
-/// `ConfigCommandOptions.checkArgs`. A user comes before a client.
+/// Parses and validates the entity options (`ConfigCommandOptions.checkArgs`). In the result, a user comes before a
+/// client.
 fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
     let (mut kinds, mut names, mut short) = (Vec::new(), Vec::new(), Vec::new());
     for (option, value) in &call.options.0 {

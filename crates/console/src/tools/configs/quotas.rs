@@ -1,4 +1,4 @@
-//! The quotas and the passwords of users, clients and addresses.
+//! `kafka-configs` for users, clients and IP addresses: quotas and SCRAM credentials.
 
 use super::{Entity, illegal};
 use crate::access::hidden;
@@ -11,7 +11,7 @@ use partitura_engine::wire::{AdminApi, as_double, is_quota_of, rounded_outward};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
-/// In the order of the tool's `HashMap`.
+/// The names of the quota and credential configs, in the iteration order of the real tool's `HashMap`.
 const QUOTAS: [&str; 6] = [
     "consumer_byte_rate",
     "controller_mutation_rate",
@@ -21,14 +21,14 @@ const QUOTAS: [&str; 6] = [
     "SCRAM-SHA-512",
 ];
 
-/// The resource of the default for all client ids. The scenario's quotas are its own.
+/// The resource path of the default entity for all client ids. The scenario's quotas belong to this entity.
 const ALL_IDS: &str = "clients/";
 
 fn refused<T>(exception: &str, message: &str) -> Outcome<T> {
     Err(Thrown::api(exception, message).in_future().into())
 }
 
-/// Checks that the entities have configs with these names.
+/// Checks that the changed configs exist for this entity type, and that SCRAM credentials are changed on their own.
 pub(super) fn check_names(entities: &[Entity], changes: &Fields) -> Outcome {
     let kind = &*entities[entities.len() - 1].kind;
     let what = match kind {
@@ -81,7 +81,8 @@ pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Ou
     }
 }
 
-/// Reads `iterations=8192,password=…`, and returns it with a [hidden] password.
+/// Validates a SCRAM credential such as `iterations=8192,password=…`, and returns the value to store, with a [hidden]
+/// password.
 pub(super) fn kept_password(mechanism: &str, value: &str) -> Outcome<String> {
     let parts = value
         .split_once("password=")
@@ -124,7 +125,8 @@ pub(super) fn kept_quota(name: &str, value: &str) -> Outcome<String> {
     }
 }
 
-/// The title of a resource and its `ClientQuotaEntity.hashCode`, if it has the entities that were asked for.
+/// Returns the display name and the `ClientQuotaEntity.hashCode` of a resource, or `None` if it does not match the
+/// `wanted` entities.
 fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     let parts: Vec<&str> = resource.split('/').collect();
     (parts.len() == 2 * wanted.len()).then_some(())?;
@@ -147,7 +149,7 @@ fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
     Some((titles.join(", "), hash))
 }
 
-/// The quotas of a resource, or its passwords.
+/// Returns the quotas of a resource as `name=value`, or its SCRAM credentials if `is_scram` is set.
 fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
     let (image, setup) = (call.image(), &call.world().setup().broker);
     let own = image
@@ -160,7 +162,7 @@ fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
         _ => format!("{name}=iterations=4096"),
     };
     let mut values: Vec<String> = own.map(shown).collect();
-    // The scenario's quotas hold for every client, until they are changed.
+    // The scenario's quotas apply to every client until they are changed.
     let of_run = [
         ("consumer_byte_rate", setup.consumer_byte_rate),
         ("producer_byte_rate", setup.producer_byte_rate),
@@ -194,7 +196,8 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         };
         let mut lines: Vec<_> = resources.iter().filter_map(line).collect();
         let count = lines.len();
-        // The tool copies the broker's map of quotas into one that is just large enough.
+        // The real tool copies the broker's map of quotas into one that is just large enough, which affects their
+        // order.
         let least = if is_scram { 16 } else { 1 };
         sort_by_key(&mut lines, |(hash, _)| {
             [least, 16].map(|least| bucket(*hash, count, least))

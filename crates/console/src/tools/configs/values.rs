@@ -1,4 +1,4 @@
-//! The configs of a topic, a group or a broker, from the broker that the tool asks.
+//! The configs of a topic, a group or a broker, as seen by the broker that the tool is connected to.
 
 use crate::call::Call;
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
@@ -19,7 +19,7 @@ pub(super) fn group_configs(call: &Call, group: &str) -> Vec<DescribedConfig> {
     sources(call).of_group(group)
 }
 
-/// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
+/// Returns the dynamically updatable configs of a broker, or the cluster-wide defaults if `broker` is empty.
 pub(super) fn broker_configs(call: &Call, broker: &str) -> Vec<DescribedConfig> {
     [sources(call).of_broker(broker), super::listeners::stored(call, broker)].concat()
 }

@@ -14,20 +14,20 @@ use partitura_engine::trace::Fields;
 pub(in crate::tools) const MADE_UP: &str =
     "The run's own records have only a size. In place of the value you see their subject and their number.";
 
-/// A record with its texts.
+/// A record with its parts converted to text, ready for printing.
 #[derive(Default)]
 pub(in crate::tools) struct Shown {
-    /// `CreateTime:1797530400000`.
+    /// The timestamp with its type, such as `CreateTime:1797530400000`.
     pub(in crate::tools) timestamp: String,
     partition: u16,
     pub(in crate::tools) offset: Offset,
-    /// `name:value`.
+    /// The headers, each as `name:value`.
     pub(in crate::tools) headers: Vec<String>,
     pub(in crate::tools) key: Option<String>,
     pub(in crate::tools) value: Option<String>,
-    /// Whether the record has only a size, so that its value here is made up.
+    /// Whether `value` is a placeholder, because the simulated record has a size but no payload.
     pub(in crate::tools) is_made_up: bool,
-    /// What `OffsetsMessageFormatter` makes of a committed offset.
+    /// The output of `OffsetsMessageFormatter`, if the record is a committed offset or its tombstone. Otherwise empty.
     pub(in crate::tools) json: String,
 }
 
@@ -36,7 +36,7 @@ impl Shown {
         Self::from_entry(call, Some(part.partition), &part.entry, index)
     }
 
-    /// The size of the value; -1 for null.
+    /// Returns the size of the record's value, or -1 for null.
     pub(in crate::tools) fn value_bytes(&self, record: &Record) -> i64 {
         match &self.value {
             None => -1,
@@ -45,7 +45,8 @@ impl Shown {
         }
     }
 
-    /// Without a partition, the kind of the timestamp is not known.
+    /// Converts the record at `index` in a batch to text. Without a `partition`, the timestamp type is assumed to be
+    /// `CreateTime`.
     pub(in crate::tools) fn from_entry(
         call: &Call,
         partition: Option<PartitionId>,
@@ -166,7 +167,7 @@ fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
 }
 
 pub(super) struct Formatter {
-    /// The class, without its package and without `MessageFormatter`.
+    /// The formatter's class name without its package and the `MessageFormatter` suffix, such as `Default`.
     kind: String,
     properties: Fields,
     has_explained: bool,
@@ -249,7 +250,7 @@ impl Formatter {
     }
 }
 
-/// The bytes of a text as a deserializer reads them.
+/// Decodes the bytes of `text` as the deserializer `class` would. Fails if a long or an integer has the wrong size.
 fn deserialized(text: &str, class: &str) -> Result<String, Thrown> {
     let size = match class {
         "LongDeserializer" => 8,

@@ -115,7 +115,8 @@ fn run(call: &mut Call) -> Outcome {
     ))))
 }
 
-/// Authenticates, and adds the topics to the fields. The inner error is what the first `poll()` throws.
+/// Authenticates and authorizes the consumer, and adds its topics to `fields`. The inner error is the exception that
+/// the first `poll()` throws.
 pub(super) fn subscribe(
     call: &mut Call,
     (client, group): (&str, &str),
@@ -136,7 +137,7 @@ pub(super) fn subscribe(
     };
     if fields.get("partition").is_none() && !call.has_permission(AclOperation::Read, ResourceType::Group, group) {
         let thrown = Thrown::from_error(ErrorCode::GroupAuthorizationFailed);
-        // Without Describe, the consumer does not even find its coordinator.
+        // Without the Describe permission, the consumer cannot even find its coordinator.
         if call.may(AdminApi::DescribeGroups, group) && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
             log_join(&thrown);
         }
@@ -157,7 +158,7 @@ pub(super) fn subscribe(
     }))
 }
 
-/// Why the coordinator would refuse the first JoinGroup.
+/// Returns the exception with which the coordinator would reject the first JoinGroup, if any.
 fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
     let groups = &call.world().setup().broker.groups;
     let allowed = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
@@ -177,7 +178,7 @@ fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
     }
 }
 
-/// The fields of `--partition` and `--offset`.
+/// Validates `--partition` and `--offset`, and returns them as fields of the action that opens the consumer.
 fn position(call: &Call) -> Outcome<Fields> {
     let (options, mut fields) = (&call.options, Fields::default());
     let Some(partition) = options.number("partition")? else {
@@ -207,13 +208,14 @@ fn position(call: &Call) -> Outcome<Fields> {
             "The provided offset value '{offset}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
         ));
     }
-    // No partition has a negative number.
+    // Map an out-of-range number, such as a negative one, to a partition that does not exist.
     fields.set("partition", &u16::try_from(partition).unwrap_or(u16::MAX));
     fields.set("offset", &word);
     Ok(fields)
 }
 
-/// Adds the options that stand for properties. Returns the group: without one, a random name that commits nothing.
+/// Copies options such as `--from-beginning` into `properties`, and returns the group id. If none is given, generates a
+/// random one and turns auto-commit off by default.
 fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
     if call.options.has("from-beginning") {
         if let Some(other) = properties
@@ -286,7 +288,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
     }
 }
 
-/// The topics to read. A pattern is matched once, at the start.
+/// Returns the topics to subscribe to. An `--include` pattern is matched only once, at startup.
 fn topics(call: &mut Call, client: &str) -> Outcome<Vec<String>> {
     if let Some(topic) = call.options.value("topic")? {
         check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;

@@ -10,7 +10,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
 
-/// After this time without a record, a line of our own says what the consumer waits for.
+/// The time without a record after which a hint explains what the consumer is waiting for.
 const PATIENCE_US: Micros = 6_000_000;
 
 pub(super) const STATUS_MISLEADS: &str = "The exit status is 0 although the consumer has failed.";
@@ -30,16 +30,16 @@ pub(super) struct ConsoleReader {
     fields: Fields,
     formatter: Formatter,
     timeout_us: Option<Micros>,
-    /// The simulated consumer, once its topics exist.
+    /// The number of the simulated consumer. `None` until its topic exists.
     consumer: Option<u8>,
-    /// The records that the consumer has read and that were printed, and the dead letters.
+    /// The number of consumed records handled so far. `letters` counts the dead letters of share groups.
     count: u64,
     letters: usize,
     last_us: Micros,
     first_event: EventId,
     skips_errors: bool,
     has_explained: bool,
-    /// How the tool ends, once its consumer has closed.
+    /// The result with which the tool exits once its consumer has closed. `None` until the tool starts to stop.
     end: Option<Stop>,
 }
 
@@ -78,7 +78,7 @@ impl ConsoleReader {
         call.admin(AdminCall::OpenConsumer, &self.group, self.fields.clone())?;
         self.consumer = Some(call.world().consumer_count() as u8);
         call.run.show(topic, Some(&self.group));
-        // The engine keeps the dead letters of share groups beside their topic.
+        // The engine stores the dead letters of share groups outside the topic's log, so skip the old ones here.
         if self.fields.get(Setting::AUTO_OFFSET_RESET) != Some("earliest") {
             self.letters = call.world().dead_letters(topic).len();
         }
@@ -131,13 +131,13 @@ impl ConsoleReader {
             return;
         };
         let fault = ProcessFault::Stop;
-        // A full run cannot take the action. Its consumer then stays.
+        // The run rejects this once it has its maximum number of actions. The consumer then keeps running.
         if call.world().is_there(node) && call.try_act(&Command::Process { node, fault }).is_err() {
             self.consumer = None;
         }
     }
 
-    /// The partition for which the consumer had no offset, if it has ended for that reason.
+    /// Returns the partition for which the consumer had no offset and no reset policy, if it failed for that reason.
     fn without_offset(&self, call: &Call) -> Option<String> {
         let (world, node) = (call.world(), NodeId::Consumer(self.consumer?));
         let mut recent = world.trace().since(self.first_event).filter(|event| event.node == node);

@@ -1,4 +1,4 @@
-//! The options of the two tools for groups (`ConsumerGroupCommandOptions.checkArgs`).
+//! Validates the options of `kafka-consumer-groups` and `kafka-share-groups` (`ConsumerGroupCommandOptions.checkArgs`).
 
 use super::lookup::Kind;
 use crate::call::Call;
@@ -6,11 +6,11 @@ use crate::thrown::{Outcome, Thrown, usage};
 use crate::tools::uncaught;
 use partitura_format::joined;
 
-/// The ways to choose new offsets.
+/// The options that choose the new offsets for `--reset-offsets`, separated by spaces.
 pub(super) const SCENARIOS: &str =
     "to-offset to-datetime by-duration to-earliest to-latest to-current shift-by from-file";
 
-/// Returns the action.
+/// Validates the options, and returns the action, such as `describe`.
 pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
     let options = &call.options;
     let unavailable = [
@@ -85,7 +85,7 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
     }
 }
 
-/// The messages that `ShareGroupCommandOptions.checkArgs` has for itself.
+/// Runs the checks for which `ShareGroupCommandOptions.checkArgs` has its own messages.
 fn check_share(call: &Call, action: &str) -> Outcome {
     let lacks = |names| call.options.among(names).is_empty();
     usage(match action {
@@ -104,7 +104,8 @@ fn check_share(call: &Call, action: &str) -> Outcome {
     })
 }
 
-/// Brokers read patterns with RE2/J, whose syntax is that of `regex-lite`. Three of its messages are known here.
+/// Runs `--validate-regex`. Brokers use RE2/J, which has the same syntax as `regex-lite`. Three of its error messages
+/// are reproduced.
 pub(super) fn validate_regex(call: &Call) -> Outcome {
     let pattern = call.options.text("validate-regex")?;
     let verdict = regex_lite::Regex::new(&pattern).map_or_else(

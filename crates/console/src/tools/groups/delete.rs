@@ -1,4 +1,4 @@
-//! `--delete` and `--delete-offsets`.
+//! `--delete` and `--delete-offsets` for consumer groups and share groups.
 
 use super::describe_share::partitions;
 use super::error;
@@ -21,7 +21,7 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind)
     for name in names {
         let allowed = call.authorize(AdminApi::DescribeGroups, &name);
         let allowed = allowed.and_then(|()| call.authorize(AdminApi::DeleteGroups, &name));
-        // The tool for consumer groups deletes a share group, too.
+        // `kafka-consumer-groups` also deletes share groups.
         let why = match state(call.world(), &name, kind).or(state(call.world(), &name, Kind::Share)) {
             _ if allowed.is_err() => allowed.err(),
             Some("Empty") => call
@@ -113,7 +113,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         ),
         Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
     }
-    // The tool sorts by the text, so partition 10 comes before 2.
+    // The real tool sorts by name as a string, so partition 10 comes before 2.
     sort_by_key(&mut rows, |row| row[..2].concat());
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
     if fields.0.is_empty() {

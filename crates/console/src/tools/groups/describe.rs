@@ -11,7 +11,7 @@ use partitura_engine::wire::{AdminApi, OffsetSpec};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by_key;
 
-/// All simulated clients run on one machine.
+/// The host shown for every group member. All simulated clients run on one machine.
 pub(super) const HOST: &str = "/127.0.0.1";
 
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
@@ -35,7 +35,8 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     Ok(())
 }
 
-/// The tool fails if a member has a topic that the user may not describe. Other such topics are only left out.
+/// Fails if a member is assigned a topic that the user may not describe. Unauthorized topics that are not assigned are
+/// only left out of the output.
 fn check_topics(call: &Call, group: &Group) -> Outcome {
     let mut assigned = group.members().flat_map(|(.., partitions)| named(call, &partitions));
     let refusal = assigned.find_map(|one| call.authorize(AdminApi::DescribeTopics, &one.topic).err());
@@ -55,12 +56,12 @@ fn client_id<'c>(call: &'c Call, node: NodeId) -> &'c str {
         .map_or("-", |consumer| consumer.client_id())
 }
 
-/// Sorted, and without those of deleted topics.
+/// Converts partition ids to sorted topic partitions, leaving out those of deleted topics.
 pub(super) fn named(call: &Call, partitions: &[PartitionId]) -> Vec<TopicPartition> {
     sorted(partitions.iter().filter_map(|id| call.name_of(*id)).collect())
 }
 
-/// `audit:0,1;orders:2`.
+/// Formats an assignment as `audit:0,1;orders:2`, or as `-` if it is empty.
 pub(super) fn assignment(call: &Call, partitions: &[PartitionId]) -> String {
     let partitions = named(call, partitions);
     let topic = |own: &[TopicPartition]| format!("{}:{}", own[0].topic, joined(own.iter().map(|one| one.index), ","));
@@ -69,7 +70,8 @@ pub(super) fn assignment(call: &Call, partitions: &[PartitionId]) -> String {
     )
 }
 
-/// The members with the most partitions come first, and last the partitions without a member.
+/// Formats the table of offsets and lag, or returns `None` if it has no rows. Members with the most partitions come
+/// first, and unassigned partitions last.
 fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<String>> {
     let mut owners: Vec<_> = group
         .members()
@@ -154,7 +156,7 @@ fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
 }
 
 fn state(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
-    // A classic group names its assignor only while it is stable.
+    // A classic group reports its assignor only while it is stable.
     let assignor = group
         .assignor()
         .filter(|_| group.uses_consumer_protocol() || group.state().name() == "Stable");

@@ -75,7 +75,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     Ok(())
 }
 
-/// The partitions in which the group has a state, as far as the user may describe them.
+/// Returns the partitions for which the share group has state and that the user may describe.
 pub(super) fn partitions(call: &Call, name: &str) -> Vec<TopicPartition> {
     let mut all = named(call, &Vec::from_iter(call.world().share_states().partitions_of(name)));
     all.retain(|one| call.may(AdminApi::DescribeTopics, &one.topic));

@@ -1,4 +1,4 @@
-//! `--list`.
+//! `--list` for consumer groups and share groups.
 
 use super::lookup::{Kind, consumer_group, listed, state};
 use crate::call::Call;
@@ -49,7 +49,8 @@ pub(super) fn list(call: &Call, kind: Kind) -> Outcome {
     Ok(())
 }
 
-/// The values that an option lists; without a list, all that are valid.
+/// Parses the comma-separated values of an option, which must be among `valid`. Returns all of `valid` if no value was
+/// given.
 fn wanted(call: &Call, option: &str, valid: &'static str, message: &str) -> Outcome<Vec<&'static str>> {
     let Some(listed) = call.options.value(option)? else {
         return Ok(valid.split(", ").collect());

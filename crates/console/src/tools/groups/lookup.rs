@@ -33,14 +33,14 @@ pub(super) fn consumer_group<'w>(world: &'w World, name: &str) -> Option<&'w Gro
         .find_map(|broker| broker.coordinator().group(name))
 }
 
-/// `None` also for a share group of which only the offsets are known.
+/// Returns a share group from its coordinator. Returns `None` if it is not found there, even if its offsets are known.
 pub(super) fn share_group<'w>(world: &'w World, name: &str) -> Option<&'w ShareGroup> {
     brokers(world)
         .filter(|broker| broker.coordinates(name))
         .find_map(|broker| broker.coordinator().share_group(name))
 }
 
-/// The groups of one kind, sorted.
+/// Returns the sorted names of all groups of one kind.
 fn names_of(world: &World, kind: Kind) -> Vec<String> {
     let mut names = Vec::new();
     for coordinator in brokers(world).map(Broker::coordinator) {
@@ -59,12 +59,12 @@ pub(super) fn listed(call: &Call, kind: Kind) -> Vec<String> {
     names
 }
 
-/// The groups of both kinds.
+/// Returns the names of all consumer groups and share groups.
 pub(crate) fn group_names(world: &World) -> Vec<String> {
     [names_of(world, Kind::Consumer), names_of(world, Kind::Share)].concat()
 }
 
-/// The state of a group, if it is of that kind.
+/// Returns the state of a group, such as `Stable`, or `None` if no group of that kind has this name.
 pub(super) fn state(world: &World, name: &str, kind: Kind) -> Option<&'static str> {
     match kind {
         Kind::Consumer => Some(consumer_group(world, name)?.state().name()),
@@ -73,7 +73,7 @@ pub(super) fn state(world: &World, name: &str, kind: Kind) -> Option<&'static st
     }
 }
 
-/// Why a group of that kind cannot be described.
+/// Returns the `GroupIdNotFoundException` for a group that does not exist or is of the other kind.
 pub(super) fn not_found(world: &World, name: &str, kind: Kind) -> Stop {
     let message = match group_names(world).iter().any(|other| other == name) {
         true => format!("Group {name} is not a {} group.", kind.word()),
@@ -82,13 +82,14 @@ pub(super) fn not_found(world: &World, name: &str, kind: Kind) -> Stop {
     Thrown::api("GroupIdNotFound", &message).in_future().into()
 }
 
-/// The coordinator of a group, if it runs.
+/// Returns the broker that coordinates a group, or `None` if no running broker does.
 pub(super) fn coordinator(call: &Call, name: &str) -> Option<BrokerId> {
     let leader = call.image().leader(partition_of(name, OFFSETS_TOPIC, call.image())?)?;
     call.world().running_broker(leader)?.coordinates(name).then_some(leader)
 }
 
-/// Waits for the coordinator of a group. The first question makes the cluster create `__consumer_offsets`.
+/// Returns the coordinator of a group, or waits for one. The first FindCoordinator request makes the cluster create
+/// `__consumer_offsets`.
 pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outcome<BrokerId> {
     if name.is_empty() {
         let message = "`ConsumerGroupDescribe` request for group id  failed due to unexpected error INVALID_GROUP_ID.";
@@ -109,7 +110,7 @@ pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outco
     })
 }
 
-/// `localhost:9092  (1)`.
+/// Formats the coordinator of a group for a table, as in `localhost:9092  (1)`. Empty if there is none.
 pub(super) fn coordinator_cell(call: &Call, name: &str) -> String {
     let cell = |broker| format!("{}  ({})", Call::address(broker), call.id(broker));
     coordinator(call, name).map(cell).unwrap_or_default()

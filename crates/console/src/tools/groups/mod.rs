@@ -1,6 +1,6 @@
 //! `kafka-consumer-groups` and `kafka-share-groups` (`ConsumerGroupCommand`, `ShareGroupCommand`).
 //!
-//! Both end with status 0 after most errors. A line of our own says so.
+//! Both exit with status 0 after most errors. Partitura prints a hint about that.
 
 mod check;
 mod delete;
@@ -115,7 +115,7 @@ fn run(call: &mut Call, kind: Kind) -> Outcome {
             (Ok(()), _) => _ = lookup::find_coordinator(call, group, kind)?,
             (Err(thrown), "describe") => return Err(thrown.in_future().into()),
             (Err(thrown), "reset-offsets") => return Err(thrown.in_future().in_runtime().into()),
-            // These report each group by itself.
+            // The delete actions report authorization failures for each group separately.
             _ => {}
         }
     }

@@ -17,7 +17,7 @@ use partitura_format::joined;
 
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);
-    // All offsets are found first, because the tool starts again if a leader is missing.
+    // Compute all offsets before committing any, because the tool is retried from the start if a leader is missing.
     let mut plans = Vec::new();
     for name in &names {
         match state(call.world(), name, kind) {
@@ -78,7 +78,8 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
     Ok(())
 }
 
-/// A name belongs to one kind of group.
+/// Fails if the name belongs to a group of the other kind. A consumer group and a share group cannot have the same
+/// name.
 fn refuse_other_kind(call: &Call, name: &str, kind: Kind, offsets: &Fields) -> Outcome {
     let (other, start) = match kind {
         Kind::Consumer => (Kind::Share, String::new()),
@@ -95,7 +96,8 @@ fn not_altered(offsets: &Fields) -> String {
     format!("Failed altering group offsets for the following partitions: [{partitions}]")
 }
 
-/// The partitions of `orders` or `orders:0,1`. A topic that does not exist has none.
+/// Returns the partitions that a `--topic` value such as `orders` or `orders:0,1` selects. The bare name of an unknown
+/// topic selects none.
 pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPartition>> {
     let Some((name, indexes)) = topic.split_once(':') else {
         return Ok(call.partitions(topic));
@@ -115,7 +117,8 @@ pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPa
     indexes.split(',').map(partition).collect()
 }
 
-/// The lines `topic,partition,offset` of `--from-file` for a single group, or those of this group among `group,topic,partition,offset`.
+/// Reads the offsets for `group` from the CSV file of `--from-file`. A line is `group,topic,partition,offset`, or
+/// `topic,partition,offset` if a single `--group` is given.
 fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
     let text = call
         .read_text(&call.options.text("from-file")?)
@@ -143,7 +146,8 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
     Ok(offsets)
 }
 
-/// The partitions to reset, in the tool's order.
+/// Returns the partitions to reset, in the real tool's order. Fails if one is unknown, unauthorized or without a
+/// leader.
 fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -> Outcome<Vec<TopicPartition>> {
     let mut partitions: Vec<TopicPartition> = file.iter().map(|(partition, _)| partition.clone()).collect();
     match call.options.among("from-file all-topics topic").first() {
@@ -205,7 +209,7 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
     Ok(partitions)
 }
 
-/// The new offsets of a group.
+/// Computes the offset to which each selected partition of a group is reset.
 fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i64)>> {
     let file = if call.options.has("from-file") {
         from_file(call, group)?

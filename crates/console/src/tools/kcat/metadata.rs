@@ -1,4 +1,4 @@
-//! `kcat -L`.
+//! `kcat -L`: prints the cluster's metadata.
 
 use crate::call::Call;
 use partitura_engine::base::BrokerId;
@@ -21,7 +21,7 @@ pub(super) fn print(call: &Call, topic: Option<&str>, as_json: bool) {
         brokers.len()
     ));
     for broker in &brokers {
-        // With KRaft a broker names any broker as the controller, and passes requests on.
+        // With KRaft, a broker reports an arbitrary broker as the controller, and that one forwards requests.
         let role = if *broker == call.broker { " (controller)" } else { "" };
         call.out(&format!(
             "  broker {} at {}{role}",

@@ -85,7 +85,7 @@ fn run(call: &mut Call) -> Outcome {
     }
 }
 
-/// The value of `-X NAME=VALUE`.
+/// Returns the last value given for a property with `-X NAME=VALUE`.
 fn property<'w>(flags: &Flags<'w>, name: &str) -> Option<&'w str> {
     let values = flags
         .values('X')
@@ -93,7 +93,7 @@ fn property<'w>(flags: &Flags<'w>, name: &str) -> Option<&'w str> {
     values.last()
 }
 
-/// A text of the command line, with its `\n` and `\t`.
+/// Replaces the backslash escapes for a newline and a tab in a command-line argument.
 fn unescaped(text: &str) -> String {
     text.replace("\\n", "\n").replace("\\t", "\t")
 }

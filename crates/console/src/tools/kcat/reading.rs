@@ -1,4 +1,4 @@
-//! `kcat -C`. It has no group and commits nothing, so it reads the leaders' logs directly.
+//! `kcat -C`. This consumer has no group and commits nothing, so it reads the leaders' logs directly.
 
 use super::unescaped;
 use crate::call::Call;
@@ -14,7 +14,7 @@ use partitura_engine::wire::{IsolationLevel, OffsetSpec};
 use partitura_format::joined;
 use serde_json::Value;
 
-/// The most records of a partition in one poll, so that the page stays usable.
+/// The number of records after which one poll stops reading a partition, so that the page stays responsive.
 const RECORDS_PER_POLL: usize = 1_000;
 
 struct Position {
@@ -81,7 +81,7 @@ fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<
             .list_offset(partition, OffsetSpec::Since(timestamp(time)))?
             .unwrap_or(end),
         (_, Ok(back @ ..0)) => end.saturating_sub(back.unsigned_abs()).max(start),
-        // Out of range, `auto.offset.reset` leads to the end.
+        // For an offset out of range, `auto.offset.reset` moves to the end.
         (_, Ok(offset)) => Some(offset.cast_unsigned())
             .filter(|at| (start..end).contains(at))
             .unwrap_or(end),
@@ -93,7 +93,8 @@ fn first_offset(call: &Call, partition: &TopicPartition, from: &str) -> Outcome<
     })
 }
 
-/// librdkafka reads with `read_committed` by default.
+/// Whether the batch belongs to an aborted transaction. Such batches are skipped, because librdkafka defaults to
+/// `read_committed`.
 fn is_aborted(log: &Log, entry: &LogEntry) -> bool {
     entry.batch.transaction().is_some_and(|producer| {
         let mut markers = log
@@ -157,7 +158,8 @@ impl KcatReader {
         (text, shown.is_made_up)
     }
 
-    /// Prints the new records of the partition at that index. Returns whether it is read to its end.
+    /// Prints the new records of the partition at `index` in `positions`. Returns whether the end of the partition was
+    /// reached.
     fn read(&mut self, call: &Call, index: usize) -> Outcome<bool> {
         let (partition, mut printed) = (self.positions[index].partition.clone(), 0);
         let Ok(leader) = call.leader(&partition) else {
@@ -213,7 +215,7 @@ impl Job for KcatReader {
         Ok(())
     }
 
-    /// Also with `-e`, because a partition without a leader never ends.
+    /// True even with `-e`, because the end of a partition without a leader is never reached.
     fn is_endless(&self) -> bool {
         true
     }

@@ -1,10 +1,11 @@
-//! Makes a record of a line (`LineMessageReader`).
+//! Parses a line of console producer input into a record (`LineMessageReader`).
 
 use crate::thrown::Thrown;
 use crate::tools::client::is_on;
 use partitura_engine::trace::Fields;
 
-/// Returns the fields of the action that sends the line. `number` counts from 1.
+/// Parses a line into the headers, key and value of a record, as the `reader` properties specify. `number` is the line
+/// number for error messages, from 1.
 pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields, Thrown> {
     let setting = |name: &str, default: &'static str| reader.get(name).unwrap_or(default);
     let is_null = |text: &str| reader.get("null.marker") == Some(text);

@@ -44,7 +44,7 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
-/// Options that stand for a property.
+/// The options that are shorthands for a producer property, each with that property.
 const SHORT: [(&str, &str); 8] = [
     ("request-required-acks", "acks"),
     ("timeout", Setting::LINGER_MS.name),
@@ -115,7 +115,8 @@ fn run(call: &mut Call) -> Outcome {
     Err(Stop::Runs(Box::new(sending)))
 }
 
-/// What `send()` throws for a value of that size, if it is larger than a request may be.
+/// Returns the `RecordTooLargeException` that `send()` throws if a record with a value of this size exceeds
+/// `max.request.size`.
 pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown> {
     let (bytes, most) = (
         value_bytes + 88,
@@ -128,8 +129,8 @@ pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown>
     (bytes > most).then(|| Thrown::api("RecordTooLarge", &message))
 }
 
-/// The checks of `ProducerConfig` and `KafkaProducer` that concern several properties. It takes the tool's defaults for
-/// two of them.
+/// Runs the checks of `ProducerConfig` and `KafkaProducer` that involve several properties. `linger_ms` and
+/// `timeout_ms` are the tool's defaults for `linger.ms` and `request.timeout.ms`.
 pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64; 2]) -> Outcome {
     if fields.get(Setting::ENABLE_IDEMPOTENCE) == Some("true") && matches!(fields.get(Setting::ACKS), Some("0" | "1")) {
         let message =

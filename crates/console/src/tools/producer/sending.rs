@@ -1,4 +1,4 @@
-//! The running console producer: it sends lines, and logs what the simulated producer goes through.
+//! The running console producer: it sends lines, and logs the retries and failures of the simulated producer.
 
 use super::{CLIENT, line, too_large};
 use crate::call::Call;
@@ -20,29 +20,31 @@ pub(in crate::tools) struct Sending {
     topic: String,
     properties: Fields,
     reader: Fields,
-    /// The fields that each record has, unless its line gives others.
+    /// Default fields for every record, which the record's line can override.
     of_each: Fields,
-    /// The hash for keys, if it is not that of Java's producer.
+    /// The partitioner for keyed records, or `None` for that of the Java producer.
     partitioner: Option<ByKey>,
     is_sync: bool,
     lines: VecDeque<String>,
     lines_read: usize,
-    /// The fields of the next action, whether it has no record yet, and the time of the last one.
+    /// The records collected for the next produce action. `is_first_unsent` is true while there are none, and `sent_us`
+    /// is the time of the previous action.
     unsent: Fields,
     is_first_unsent: bool,
     sent_us: Option<Micros>,
-    /// Set once no further line comes.
+    /// The exit status. `None` while more input can arrive.
     status: Option<i32>,
     is_open: bool,
     is_busy: bool,
-    /// The events and the failures that are logged.
+    /// The next trace event to log, and the number of failed records already logged.
     seen: (EventId, usize),
     /// The partition of the producer's last event, and whether it has used up its retries there.
     last: (String, bool),
-    /// The first requests of a real producer ask for versions, metadata and an id.
+    /// The last correlation id, for the log of retries. Starts above 0, because a real producer first requests API
+    /// versions, metadata and a producer id.
     correlation: u32,
     failures: usize,
-    /// Why the producer could not authenticate. Each record fails with that.
+    /// The authentication failure, if any. Every record then fails with this exception.
     pub(super) refusal: Option<Thrown>,
 }
 
@@ -71,17 +73,18 @@ impl Sending {
         })
     }
 
-    /// Gives each record these fields, and the partition that this hash chooses for its key.
+    /// Sets default fields for every record, and the partitioner for keyed records.
     pub(in crate::tools) fn add_to_each(&mut self, fields: Fields, partitioner: ByKey) {
         (self.of_each, self.partitioner) = (fields, Some(partitioner));
     }
 
-    /// Sends these texts in place of the input.
+    /// Sends `lines` instead of standard input, and then exits.
     pub(in crate::tools) fn send_only(&mut self, lines: Vec<String>) {
         (self.lines, self.status) = (lines.into(), Some(0));
     }
 
-    /// Why the producer cannot send to its topic at all.
+    /// Fails if the producer cannot send to its topic at all: it is not authenticated or authorized, or the topic name
+    /// is invalid.
     fn check(&self, call: &Call) -> Result<(), Thrown> {
         self.refusal.clone().map_or(Ok(()), Err)?;
         authorize_send(call, CLIENT, &self.topic, &self.properties)?;
@@ -130,7 +133,7 @@ impl Sending {
         Ok(())
     }
 
-    /// Makes one action of the lines that were read together.
+    /// Submits the records collected in `unsent` as one produce action.
     fn hand_over(&mut self, call: &mut Call) -> Outcome {
         if std::mem::replace(&mut self.is_first_unsent, true) {
             return Ok(());
@@ -139,7 +142,8 @@ impl Sending {
         call.admin(AdminCall::Produce, &self.topic, std::mem::take(&mut self.unsent))
     }
 
-    /// `close()` does not wait for `linger.ms`. Only a long one is worth an action.
+    /// Emulates `close()`, which does not wait for `linger.ms`. A flush costs an action, so it is only sent if
+    /// `linger.ms` is long.
     fn flush(&mut self, call: &mut Call) -> Outcome {
         let is_late = |sent_us: &mut Micros| call.world().now() >= *sent_us + LONG_LINGER_MS * 1_000;
         let is_long = self
@@ -165,7 +169,7 @@ impl Sending {
         self.failures += 1;
     }
 
-    /// Logs the retries and the failures since the last time.
+    /// Logs the retries and failures since the previous call.
     fn log_news(&mut self, call: &Call) {
         let world = call.world();
         let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
@@ -247,7 +251,7 @@ impl Sending {
 
     fn close(&mut self, call: &mut Call, status: i32) -> Outcome {
         if self.is_open {
-            // A full run cannot take the action. Its producer then stays open, and does nothing.
+            // The run rejects this once it has its maximum number of actions. The producer then stays open, but idle.
             _ = call.admin(AdminCall::CloseProducer, &self.topic, Fields::default());
         }
         if status == 0 && self.failures > 0 {
@@ -282,7 +286,7 @@ impl Job for Sending {
                 )),
                 Err(other) => return Err(other),
             }
-            // The lines before it are still sent.
+            // Stop reading input. The lines before the failed one are still sent.
             self.lines.clear();
             self.status = Some(1);
         }
@@ -294,7 +298,7 @@ impl Job for Sending {
         }
     }
 
-    /// The first Ctrl-C lets the producer send what it has.
+    /// The first Ctrl-C lets the producer send its buffered records.
     fn interrupt(&mut self, call: &mut Call) -> Outcome {
         self.lines.clear();
         if self.status.replace(130).is_some() {

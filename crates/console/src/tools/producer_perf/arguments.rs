@@ -22,7 +22,7 @@ const USAGE: &str = "usage: kafka-producer-perf-test
 const PAYLOADS: &str = "record-size payload-file payload-monotonic";
 const WIDTH: usize = 75;
 
-/// Prints the usage and a message. A line is broken after a space or after dashes.
+/// Prints the usage and an error message, and exits with status 1. The message wraps after a space or after hyphens.
 pub(super) fn error<T>(call: &Call, message: &str) -> Outcome<T> {
     call.err(USAGE);
     let (text, mut line) = (format!("{}: error: {message}\n", TOOL.name), String::new());
@@ -60,7 +60,7 @@ pub(super) fn parse(call: &mut Call) -> Outcome {
         {
             return error(call, &format!("argument --{name}: not allowed with argument --{other}"));
         }
-        // Also of a list only the last one counts.
+        // Only the last occurrence of an option counts, even if it takes a list.
         if is_list && given.has(name) {
             call.note(&format!(
                 "The tool takes only the last --{name}. Write all properties after one."
@@ -118,7 +118,7 @@ fn check_type(call: &Call, name: &str, kind: &str, value: &str) -> Outcome {
     )
 }
 
-/// `ProducerPerformance.ConfigPostProcessor`.
+/// Validates the ranges and combinations of the options (`ProducerPerformance.ConfigPostProcessor`).
 fn check_together(call: &Call) -> Outcome {
     let options = &call.options;
     for name in [

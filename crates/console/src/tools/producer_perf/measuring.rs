@@ -1,4 +1,5 @@
-//! The running test: it prints what the simulated producer has measured (`ProducerPerformance.Stats`).
+//! The job that prints the measurements of the simulated producer while a performance test runs
+//! (`ProducerPerformance.Stats`).
 
 use crate::call::Call;
 use crate::job::Job;
@@ -8,13 +9,13 @@ use partitura_engine::apps::systems::{ConsoleProducer, PerfReport, PerfStats};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 
-/// The real tool prints the exception of each record that fails.
+/// The maximum number of exceptions printed per error code. The real tool prints one for every failed record.
 const MAX_EXCEPTIONS: u64 = 10;
 
 pub(super) struct Measuring {
     topic: String,
     fields: Fields,
-    /// The reporting intervals that are printed, and the exceptions for each error.
+    /// The number of reporting intervals printed so far. `exceptions` counts the printed exceptions per error code.
     windows: usize,
     exceptions: Vec<u64>,
 }
@@ -72,7 +73,7 @@ impl Measuring {
     }
 
     fn close(&self, call: &mut Call, end: Stop) -> Outcome {
-        // A full run cannot take the action. Its test then runs to its end.
+        // A run that is at its limit rejects the action. The test then runs to its end.
         _ = call.admin(AdminCall::CloseProducer, &self.topic, Fields::default());
         Err(end)
     }
@@ -104,7 +105,7 @@ impl Job for Measuring {
     }
 }
 
-/// Records and MiB in a second, and the mean and the largest latency in ms.
+/// Returns records per second, MiB per second, and the mean and maximum latency in ms.
 fn metrics(stats: &PerfStats) -> [f64; 4] {
     let seconds = (stats.until_us / 1_000).saturating_sub(stats.from_us / 1_000).max(1) as f64 / 1_000.0;
     let sum_ms: u64 = stats.latencies.iter().map(|(ms, records)| ms * records).sum();
@@ -116,7 +117,7 @@ fn metrics(stats: &PerfStats) -> [f64; 4] {
     ]
 }
 
-/// The latency at that place of the sorted latencies, in thousandths.
+/// Returns a latency percentile in ms. A `permille` of 990 gives p99.
 fn percentile(stats: &PerfStats, permille: u64) -> u64 {
     let mut seen = 0;
     let found = stats.latencies.iter().find(|(_, records)| {

@@ -1,4 +1,4 @@
-//! `kafka-producer-perf-test` (`ProducerPerformance`). The simulated producer does the test, in the time of the run.
+//! `kafka-producer-perf-test` (`ProducerPerformance`). The simulated producer runs the test in simulated time.
 
 mod arguments;
 mod measuring;
@@ -47,9 +47,9 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
-/// The values of a payload file are in the link.
+/// The maximum size of a payload file, whose values are saved in the run's link.
 const MAX_PAYLOAD_BYTES: usize = 20_000;
-/// A slower test would take too long to watch or to play again.
+/// The maximum duration of a throttled test, in seconds. A longer one would take too long to watch or to replay.
 const LONGEST_S: f64 = 3_600.0;
 
 fn run(call: &mut Call) -> Outcome {
@@ -113,7 +113,7 @@ fn without(fields: &Fields, names: &str) -> Fields {
     kept
 }
 
-/// The producer's properties. Of two with the same name the last one counts.
+/// Collects the producer properties from files and options. If one is given twice, the last value wins.
 fn properties(call: &Call) -> Outcome<Fields> {
     for (old, new) in [
         ("producer-props", "command-property"),
@@ -149,7 +149,7 @@ fn properties(call: &Call) -> Outcome<Fields> {
     Ok(properties)
 }
 
-/// The fields that say what the values are.
+/// Returns the action fields for the record values: a size, the values of a payload file, or `monotonic`.
 fn payload(call: &Call) -> Outcome<Fields> {
     let mut fields = Fields::default();
     if let Some(bytes) = call.options.number("record-size")? {
@@ -180,7 +180,7 @@ fn payload(call: &Call) -> Outcome<Fields> {
     Ok(fields)
 }
 
-/// Adds how many records are sent, how fast, and with which keys.
+/// Adds the load of the test to `fields`: the number of records, the throughput and the key distribution.
 fn load(call: &Call, fields: &mut Fields) -> Outcome {
     let number = |name: &str| Ok::<_, Stop>(call.options.number(name)?.unwrap_or(0).max(0).cast_unsigned());
     let throughput: f64 = call.options.text("throughput")?.parse().unwrap_or(-1.0);

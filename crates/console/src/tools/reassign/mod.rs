@@ -40,7 +40,7 @@ pub(super) static TOOL: Tool = Tool {
     run,
 };
 
-/// Each action with the options that it needs, and those that it also takes.
+/// Each action with its required options and its optional ones.
 const ACTIONS: [(&str, &str, &str); 5] = [
     ("generate", "topics-to-move-json-file broker-list", "disable-rack-aware"),
     (

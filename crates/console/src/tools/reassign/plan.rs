@@ -12,7 +12,7 @@ use partitura_engine::wire::{AdminApi, too_few_brokers};
 use partitura_format::joined;
 use tiny_sort::stable::sort_by;
 
-/// Partitions, sorted, each with the ids of its brokers.
+/// A replica assignment: the sorted partitions, each with the broker ids of its replicas.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
 
 impl Plan {
@@ -43,7 +43,7 @@ impl Plan {
         Ok(Self(moves))
     }
 
-    /// `parseExecuteAssignmentArgs`.
+    /// Rejects an empty plan, empty replica lists and duplicates (`parseExecuteAssignmentArgs`).
     pub(super) fn check(&self) -> Result<(), Thrown> {
         if self.0.is_empty() {
             return Err(Thrown::failed("Partition reassignment list cannot be empty"));
@@ -72,7 +72,8 @@ impl Plan {
         self.0.iter().map(|(partition, _)| partition.clone()).collect()
     }
 
-    /// Where these partitions are now.
+    /// Returns the current replica assignment of `partitions`. Fails if one does not exist or the user may not describe
+    /// it.
     pub(super) fn current(call: &Call, partitions: Vec<TopicPartition>) -> Outcome<Self> {
         let mut plan = Vec::new();
         for partition in partitions {
@@ -95,7 +96,8 @@ impl Plan {
         Ok(Self(plan))
     }
 
-    /// With a call, replicas that exist have their folder.
+    /// Formats the plan as reassignment JSON. With `call`, replicas on running brokers get their log directory instead
+    /// of `any`.
     pub(super) fn json(&self, call: Option<&Call>) -> String {
         let item = |(partition, replicas): &(TopicPartition, Vec<i64>)| {
             let replica = |id: i64| {
@@ -120,7 +122,8 @@ fn not_found(topic: &str) -> Thrown {
     Thrown::api("UnknownTopicOrPartition", &format!("Topic {topic} not found.")).in_future()
 }
 
-/// Places the topics as if they were new. So most copies move, even if few would have to.
+/// Runs `--generate`: proposes an assignment as if the topics were new. So most replicas move, even if few would have
+/// to.
 pub(super) fn generate(call: &Call) -> Outcome {
     let file = json::parse(&call.read_text(&call.options.text("topics-to-move-json-file")?)?)?;
     let listed = call.options.text("broker-list")?;

@@ -28,7 +28,7 @@ pub(super) fn is_set(call: &Call) -> bool {
 
 /// Throttles the moves of the plan, and those that are under way (`calculateProposedMoveMap`).
 pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
-    // Each partition with the brokers that have it, and those that get it.
+    // Each partition with its source brokers and its destination brokers.
     let mut moves = Vec::new();
     for partition in sorted([moving(call), plan.partitions()].concat()) {
         let Some((_, state)) = call.state(&partition) else {
@@ -66,7 +66,8 @@ pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
     Ok(())
 }
 
-/// Removes the rates of all brokers, and the lists of the plan's topics.
+/// Removes the throttle rates of all brokers and the throttled replicas of the plan's topics, unless
+/// `--preserve-throttles` is given.
 pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
     if call.options.has("preserve-throttles") {
         return Ok(());

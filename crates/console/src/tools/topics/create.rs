@@ -100,7 +100,7 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
 
 fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
     Thrown::from_refusal(match error {
-        // The other reasons for it are checked before.
+        // The other causes of this error were checked earlier.
         ErrorCode::InvalidReplicaAssignment => AdminRefusal::new(
             error,
             "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled \
@@ -110,7 +110,7 @@ fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
     })
 }
 
-/// `--replica-assignment`.
+/// Parses `--replica-assignment` into the broker ids of each partition.
 fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
     let mut lists: Vec<Vec<i64>> = Vec::new();
     for list in call.options.text("replica-assignment")?.split_terminator(',') {
@@ -137,7 +137,7 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
     Ok(lists)
 }
 
-/// The field that places partitions on these brokers.
+/// Returns the `replicas` field of an admin call for a manual assignment. Fails if a broker is not registered.
 fn placed(call: &Call, lists: &[Vec<i64>]) -> Outcome<Fields> {
     if let Some(id) = lists.iter().flatten().find(|id| call.registered(**id).is_none()) {
         return Err(Thrown::from_refusal(AdminRefusal::of_unknown_broker(&format!("broker {id}"))).into());

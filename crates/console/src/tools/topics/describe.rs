@@ -73,7 +73,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
     Ok(())
 }
 
-/// Replicas that a reassignment adds do not count yet.
+/// Returns the replication factor, without the replicas that a reassignment is still adding.
 fn copies(state: &PartitionState) -> usize {
     state.replicas.len().saturating_sub(state.adding.len())
 }

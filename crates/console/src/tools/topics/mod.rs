@@ -80,7 +80,7 @@ fn run(call: &mut Call) -> Outcome {
     }
 }
 
-/// `TopicCommandOptions.checkArgs`.
+/// Validates the options and returns the name of the action (`TopicCommandOptions.checkArgs`).
 fn check(call: &Call) -> Outcome<&'static str> {
     let options = &call.options;
     let action = options.action(
@@ -137,7 +137,7 @@ fn chosen(call: &Call, must_exist: bool) -> Outcome<Vec<String>> {
     topics.retain(|topic| filter.is_match(topic) && !(call.options.has("exclude-internal") && is_internal(topic)));
     match pattern {
         Some(pattern) if topics.is_empty() && must_exist && !call.options.has("if-exists") => {
-            // A missing right looks the same, so it gets its line.
+            // A missing permission looks like a missing topic. `authorize` prints a note if that is the cause.
             _ = call.authorize(AdminApi::DescribeTopics, &pattern);
             Err(Thrown::illegal(&format!("Topic '{pattern}' does not exist as expected")).into())
         }
