@@ -1,26 +1,26 @@
-//! Which thing of a picture an arrow key leads to.
+//! Keyboard navigation: finds the element of a diagram to which an arrow key moves the focus.
 
 use crate::Rect;
 
-/// A key that moves the focus.
+/// A keyboard key that moves the focus within a diagram.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ArrowKey {
-    /// To the nearest thing above.
+    /// Moves the focus to the nearest element above.
     Up,
-    /// To the nearest thing below.
+    /// Moves the focus to the nearest element below.
     Down,
-    /// To the nearest thing on the left.
+    /// Moves the focus to the nearest element on the left.
     Left,
-    /// To the nearest thing on the right.
+    /// Moves the focus to the nearest element on the right.
     Right,
-    /// To the beginning of the row.
+    /// Moves the focus to the start of the row.
     Home,
-    /// To the end of the row.
+    /// Moves the focus to the end of the row.
     End,
 }
 
 impl ArrowKey {
-    /// The key for a `KeyboardEvent.key`.
+    /// Parses a `KeyboardEvent.key` value. `None` if the key does not move the focus.
     pub fn named(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowUp" => Self::Up,
@@ -33,7 +33,8 @@ impl ArrowKey {
         })
     }
 
-    /// The index of the place that gets the focus; `None` at an edge.
+    /// Returns the index of the rectangle in `places` that gets the focus when the key is pressed on `from`. `None` if
+    /// there is none in that direction.
     pub fn next(self, from: Rect, places: impl Iterator<Item = Rect>) -> Option<usize> {
         let cost = |(index, place): (usize, Rect)| {
             let (dx, dy) = (place.centre().x - from.centre().x, place.centre().y - from.centre().y);

@@ -1,30 +1,30 @@
-//! The colours of keys.
+//! The colours that distinguish record keys in the diagrams.
 
-/// One of the eight colours of keys, or the neutral one.
+/// One of the eight colours for record keys, or the neutral colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Colour(u8);
 
 impl Colour {
-    /// Further keys are neutral, so that no two keys have the same colour.
+    /// The number of key colours. Any further keys get the neutral colour, so that no two keys share one of these.
     pub const COUNT: usize = 8;
-    /// For keys outside of the workload.
+    /// The neutral colour, used for keys that are not part of the workload.
     pub const NONE: Colour = Colour(Self::COUNT as u8);
-    /// The neutral one is last.
+    /// Returns all key colours, followed by the neutral colour.
     pub fn all() -> [Self; Self::COUNT + 1] {
         std::array::from_fn(|index| Self(index as u8))
     }
 
-    /// The colour of the key of that rank, from 0.
+    /// Returns the colour of the key with the zero-based `rank`. Keys beyond the first eight get the neutral colour.
     pub fn for_key(rank: usize) -> Self {
         Self(rank.min(Self::COUNT) as u8)
     }
 
-    /// The colours in turn, for things that are no keys.
+    /// Returns a colour for an item that is not a key. The colours repeat after eight ranks.
     pub fn from_rank(rank: usize) -> Self {
         Self((rank % Self::COUNT) as u8)
     }
 
-    /// The colour's place in [`Colour::all`], from 0 to [`Colour::COUNT`].
+    /// The colour's index in [`Colour::all`], from 0 to [`Colour::COUNT`].
     pub fn index(self) -> usize {
         self.0 as usize
     }
@@ -34,7 +34,7 @@ impl Colour {
         ["k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "kn"][self.index()]
     }
 
-    /// The custom property in `theme.css`.
+    /// The colour's CSS custom property in `theme.css`, such as `--key-0`.
     pub fn token(self) -> &'static str {
         [
             "--key-0",
@@ -50,17 +50,17 @@ impl Colour {
     }
 }
 
-/// How a key and its records look, everywhere on the page.
+/// The letters and colour that identify a key and its records everywhere on the page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyMark {
     /// The letters of the key: `G` for `cart-7`, `D` for `dora`. Empty for a record without a key.
     pub letters: String,
-    /// Neutral after eight keys.
+    /// The key's colour. Keys beyond the first eight get the neutral colour.
     pub colour: Colour,
 }
 
 impl KeyMark {
-    /// Neutral and without letters, for an offset that has no record.
+    /// Returns a neutral mark without letters, for an offset that has no record.
     pub fn blank() -> Self {
         Self {
             letters: String::new(),

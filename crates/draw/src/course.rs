@@ -1,20 +1,20 @@
-//! The line in the middle of a band.
+//! The centre line of a band, the thick line that shows a flow of records.
 
 use crate::{PathData, Point, between, on_curve};
 
-/// One piece of the line in the middle of a band.
+/// One segment of the centre line of a band, along which records travel.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Course {
-    /// A curve that leaves and arrives level.
+    /// A curve between two points that is horizontal at both ends.
     Level(Point, Point),
-    /// A curve that leaves and arrives upright.
+    /// A curve between two points that is vertical at both ends.
     Upright(Point, Point),
-    /// An arc that rises by this much at its middle. With 0 it is a straight line.
+    /// An arc between two points that rises by the given number of pixels at its middle. With 0 it is a straight line.
     Arc(Point, Point, f64),
 }
 
 impl Course {
-    /// The point at that share of it, from 0 to 1.
+    /// Returns the point on the curve at `share`, from 0 (the start) to 1 (the end).
     pub fn at(self, share: f64) -> Point {
         let turned = |point: Point| Point::new(point.y, point.x);
         match self {
@@ -27,25 +27,25 @@ impl Course {
         }
     }
 
-    /// Points along it, with both ends, as the route of a tile.
+    /// Samples points along the curve, including both ends, as the route of a moving record tile.
     pub fn points(self) -> impl Iterator<Item = Point> {
         const STEPS: u8 = 8;
         (0..=STEPS).map(move |step| self.at(f64::from(step) / f64::from(STEPS)))
     }
 
-    /// The distance between its ends.
+    /// The straight-line distance between the ends of the curve.
     pub fn span(self) -> f64 {
         self.at(0.0).distance(self.at(1.0))
     }
 
-    /// As a path of its own.
+    /// Returns the curve as a new SVG path.
     pub fn path(self) -> PathData {
         let mut path = PathData::default();
         self.add_to(&mut path);
         path
     }
 
-    /// Adds it to a path.
+    /// Appends the curve to `path`.
     pub fn add_to(self, path: &mut PathData) {
         match self {
             Self::Level(from, to) => path.add_curve(from, to),
@@ -63,7 +63,7 @@ impl Course {
     }
 }
 
-/// The point at that share of the length of a line through these points, from 0 to 1.
+/// Returns the point at the fraction `share`, from 0 to 1, of the length of the polyline through `points`.
 pub fn point_along(points: &[Point], share: f64) -> Point {
     let pieces = || {
         points

@@ -1,20 +1,21 @@
-//! Records that are too many to follow.
+//! Dots, which show records in flight when there are too many to follow individually.
 
 use crate::{Colour, Ink, Paint, Point, Shape};
 
-/// A record in flight.
+/// A record in flight, drawn as a small dot.
 #[derive(Debug, Clone, Copy, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Dot {
-    /// Where it is.
     pub centre: Point,
-    /// The colour of its key.
+    /// The colour of the record's key.
     pub ink: Ink,
-    /// The record is not of the story, and steps back.
+    /// Whether the dot is drawn smaller and fainter, because the picture highlights other records.
     pub is_quiet: bool,
 }
 
 impl Dot {
-    /// The dot of the record with that number, on a level band. It always has the same place across the band.
+    /// Creates the dot of a record on a horizontal band of the given `width`. The vertical offset from `middle` is a
+    /// hash of `sequence`, so it is the same in every frame.
     pub fn on_band(middle: Point, width: f64, sequence: u32, colour: Colour, is_quiet: bool) -> Self {
         let across = f64::from(sequence.wrapping_mul(2_654_435_761) >> 16) / 65_536.0 - 0.5;
         Self {
@@ -28,13 +29,13 @@ impl Dot {
         }
     }
 
-    /// How it is painted, and its radius.
+    /// Returns the dot's paint and radius.
     pub fn look(&self) -> (Paint, f64) {
         let (opacity, radius) = if self.is_quiet { (0.85, 2.8) } else { (1.0, 3.4) };
         (self.ink.fill().faded(opacity), radius)
     }
 
-    /// For a picture that stands still.
+    /// Returns the dot as a shape, for a static picture.
     pub fn shape(&self) -> Shape {
         let (paint, radius) = self.look();
         paint.circle(self.centre, radius)

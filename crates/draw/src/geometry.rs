@@ -1,16 +1,16 @@
 //! Points and rectangles.
 
-/// A place in the picture.
+/// A position in the picture, in CSS pixels.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Point {
-    /// From the left edge of the drawing.
+    /// The distance from the left edge of the drawing, in pixels.
     pub x: f64,
-    /// From the upper edge of the drawing, downwards.
+    /// The distance from the top edge of the drawing, in pixels.
     pub y: f64,
 }
 
 impl Point {
-    /// From its distances to the left and the upper edge.
+    /// Creates a point from its distances to the left and top edges of the drawing.
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
@@ -22,21 +22,20 @@ impl Point {
     }
 }
 
-/// A rectangle along the axes.
+/// An axis-aligned rectangle, in CSS pixels.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct Rect {
     /// The left edge.
     pub x: f64,
     /// The upper edge; y grows downwards.
     pub y: f64,
-    /// The width.
     pub w: f64,
-    /// The height.
     pub h: f64,
 }
 
 impl Rect {
-    /// From its upper left corner and its size.
+    /// Creates a rectangle from its top left corner and its size.
     pub const fn new(x: f64, y: f64, w: f64, h: f64) -> Self {
         Self { x, y, w, h }
     }
@@ -51,17 +50,17 @@ impl Rect {
         self.y + self.h
     }
 
-    /// The point where its diagonals cross.
+    #[allow(missing_docs)] // A plain getter.
     pub fn centre(&self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 
-    /// Shrinks by that much on each side; grows if negative.
+    /// Returns the rectangle shrunk by `by` on each side. A negative value grows it.
     pub fn inset(&self, by: f64) -> Rect {
         Rect::new(self.x + by, self.y + by, self.w - 2.0 * by, self.h - 2.0 * by)
     }
 
-    /// The smallest rectangle around both.
+    /// Returns the bounding box of both rectangles.
     pub fn union(&self, other: &Rect) -> Rect {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Rect::new(
@@ -72,19 +71,19 @@ impl Rect {
         )
     }
 
-    /// Whether they share more than an edge.
+    /// Whether the two rectangles overlap. Touching edges do not count.
     pub fn overlaps(&self, other: &Rect) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
-    /// The area that they share.
+    /// Returns the area of the intersection of the two rectangles, or 0 if they do not overlap.
     pub fn overlap_area(&self, other: &Rect) -> f64 {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         width.max(0.0) * height.max(0.0)
     }
 
-    /// Whether the other one lies within, apart from rounding.
+    /// Whether `other` lies inside this rectangle, allowing for rounding errors.
     pub fn contains(&self, other: &Rect) -> bool {
         const SLACK: f64 = 1e-6;
         other.x >= self.x - SLACK
@@ -94,19 +93,20 @@ impl Rect {
     }
 }
 
-/// The point at that share of the straight way, from 0 to 1.
+/// Interpolates linearly between `from` (`share` = 0) and `to` (`share` = 1).
 pub fn between(from: Point, to: Point, share: f64) -> Point {
     Point::new(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share)
 }
 
-/// The point of [`PathData::add_curve`](crate::PathData::add_curve) at that share of its way.
+/// Returns the point at `share`, from 0 to 1, on the curve that [`PathData::add_curve`](crate::PathData::add_curve)
+/// draws between `from` and `to`.
 pub fn on_curve(from: Point, to: Point, share: f64) -> Point {
     let t = share;
     let (along, across) = (t * (1.5 - 1.5 * t + t * t), t * t * (3.0 - 2.0 * t));
     Point::new(from.x + (to.x - from.x) * along, from.y + (to.y - from.y) * across)
 }
 
-/// The rectangle with that centre.
+/// Returns a rectangle of the given size, centred on `centre`.
 pub fn around(centre: Point, width: f64, height: f64) -> Rect {
     Rect::new(centre.x - width / 2.0, centre.y - height / 2.0, width, height)
 }

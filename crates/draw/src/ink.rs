@@ -1,39 +1,39 @@
-//! Colours by their meaning, and how an outline is painted with them.
+//! Semantic colours, and the fill and stroke of shapes.
 
 use crate::{Colour, Label, Outline, PathData, Point, Rect, Shape};
 
-/// A colour of `theme.css`.
+/// A colour of `theme.css`, named by its purpose.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ink {
-    /// The ground of the page.
+    /// The background of the page.
     Paper,
-    /// The ground of a consumer.
+    /// The background of a consumer.
     Panel,
-    /// The ground of a lane.
+    /// The background of a partition's lane.
     Cell,
-    /// The ground of what leads.
+    /// A background tint, used for closed log segments.
     Lead,
-    /// A hairline.
+    /// The colour of hairlines.
     Line,
-    /// A line that must be seen.
+    /// The colour of lines that must be clearly visible.
     Edge,
-    /// Names.
+    /// The main text colour, used for names.
     Text,
-    /// Details.
+    /// The secondary text colour, used for details.
     Soft,
-    /// Captions.
+    /// The faintest text colour, used for captions.
     Faint,
-    /// All is well.
+    /// The colour of a healthy state.
     Ok,
     /// The colour of something that needs attention.
     Warn,
-    /// A fault.
+    /// The colour of a fault.
     Bad,
-    /// What a lesson or a person points at.
+    /// The highlight colour for an element that a lesson or the user points at.
     Focus,
-    /// The crown of a leader.
+    /// The colour of a leader's crown.
     Crown,
-    /// Letters on the colour of a key.
+    /// The colour of letters on a key-coloured background.
     OnKey,
     /// The colour of a key.
     Key(Colour),
@@ -49,7 +49,7 @@ impl Ink {
         named.into_iter().chain(Colour::all().map(Self::Key))
     }
 
-    /// The colour's custom property: `--paper`.
+    /// The colour's CSS custom property, such as `--paper`.
     pub fn token(self) -> &'static str {
         match self {
             Self::Paper => "--paper",
@@ -71,7 +71,8 @@ impl Ink {
         }
     }
 
-    /// The colour of a key for a band or a bar. The neutral colour of a tile is too pale for them.
+    /// Returns the ink for a key's colour on a band or a bar. The neutral colour becomes `Edge`, because it is too pale
+    /// for these shapes.
     pub fn without_letters(colour: Colour) -> Self {
         if colour == Colour::NONE {
             Self::Edge
@@ -80,12 +81,12 @@ impl Ink {
         }
     }
 
-    /// The label in this colour.
+    /// Returns a shape that draws `label` in this colour.
     pub fn text(self, label: Label) -> Shape {
         Shape::Text(label.ink(self))
     }
 
-    /// An area without an edge.
+    /// Returns a paint that fills with this colour and has no stroke.
     pub fn fill(self) -> Paint {
         Paint {
             fill: Some(self),
@@ -96,7 +97,7 @@ impl Ink {
         }
     }
 
-    /// A line of that width.
+    /// Returns a paint that strokes a line of `width` pixels in this colour and has no fill.
     pub fn stroke(self, width: f64) -> Paint {
         Paint {
             fill: None,
@@ -108,39 +109,39 @@ impl Ink {
 /// How an outline is filled and stroked.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Paint {
-    /// `None` leaves it empty.
+    /// The fill colour. `None` leaves the shape unfilled.
     pub fill: Option<Ink>,
-    /// The colour and the width of its edge.
+    /// The colour and width of the stroke. `None` draws no stroke.
     pub stroke: Option<(Ink, f64)>,
-    /// Whether the edge has the dashes [`Paint::DASHES`].
+    /// Whether the stroke is dashed, with the pattern [`Paint::DASHES`].
     pub is_dashed: bool,
     /// Whether a line ends flat at its last point. Otherwise its ends are round.
     pub is_flat: bool,
-    /// From 0 to 1.
+    /// The opacity, from 0 (transparent) to 1 (opaque).
     pub opacity: f64,
 }
 
 impl Paint {
-    /// The lengths of a dash and of a gap.
+    /// The dash pattern: the lengths of a dash and of a gap, in pixels.
     pub const DASHES: [f64; 2] = [3.0, 5.0];
 
-    /// With an edge of that width.
+    /// Adds a stroke of the given colour and width.
     pub fn edged(self, ink: Ink, width: f64) -> Self {
         let stroke = Some((ink, width));
         Self { stroke, ..self }
     }
 
-    /// With a dashed edge, or not.
+    /// Sets whether the stroke is dashed.
     pub fn dashed_if(self, is_dashed: bool) -> Self {
         Self { is_dashed, ..self }
     }
 
-    /// With a dashed edge.
+    /// Makes the stroke dashed.
     pub fn dashed(self) -> Self {
         self.dashed_if(true)
     }
 
-    /// With flat ends, for a band.
+    /// Gives a line flat ends instead of round ones, as needed for a band.
     pub fn flat(self) -> Self {
         Self { is_flat: true, ..self }
     }
@@ -151,17 +152,17 @@ impl Paint {
             .then(|| format!("{} {}", Self::DASHES[0], Self::DASHES[1]))
     }
 
-    /// SVG's `opacity`; `None` if nothing shines through.
+    /// The value of SVG's `opacity` attribute. `None` if the paint is opaque.
     pub fn opacity_text(&self) -> Option<String> {
         (self.opacity < 1.0).then(|| format!("0.{:02}", (100.0 * self.opacity) as u8))
     }
 
-    /// With that opacity, from 0 to 1.
+    /// Sets the opacity, from 0 to 1.
     pub fn faded(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 
-    /// A rectangle whose corners have that radius.
+    /// Returns a rectangle with this paint and the corner radius `corner`.
     pub fn rect(self, rect: Rect, corner: f64) -> Shape {
         let (w, h) = (rect.w.max(0.0), rect.h.max(0.0));
         Shape::Figure(
@@ -170,12 +171,12 @@ impl Paint {
         )
     }
 
-    /// A circle.
+    /// Returns a circle with this paint.
     pub fn circle(self, centre: Point, radius: f64) -> Shape {
         Shape::Figure(Outline::Circle(centre, radius), self)
     }
 
-    /// Any outline.
+    /// Returns a shape that draws `path` with this paint.
     pub fn path(self, path: PathData) -> Shape {
         Shape::Figure(Outline::Path(path.0), self)
     }

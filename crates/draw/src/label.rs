@@ -3,14 +3,14 @@
 use crate::{Ink, Point, Rect};
 use partitura_format::shortened_among;
 
-/// Which end of a text stands at its place.
+/// The horizontal alignment of a text relative to its anchor point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Align {
-    /// The text runs to the right of its place.
+    /// The text starts at its anchor point.
     Start,
-    /// The text is centred on its place.
+    /// The text is centred on its anchor point.
     Middle,
-    /// The text ends at its place.
+    /// The text ends at its anchor point.
     End,
 }
 
@@ -28,25 +28,25 @@ impl Align {
 /// A line of text.
 #[derive(Debug, Clone, PartialEq)]
 #[must_use]
+#[allow(missing_docs)] // Plain data.
 pub struct Label {
-    /// On the baseline.
+    /// The anchor point of the text, on its baseline.
     pub at: Point,
-    /// SVG does not wrap it: see [`Label::fit`].
+    /// The text of the label. SVG does not wrap text: see [`Label::fit`].
     pub text: String,
-    /// The font size.
+    /// The font size, in pixels.
     pub size: f64,
-    /// The label's colour.
     pub ink: Ink,
-    /// Which end of it is at [`Label::at`].
+    /// The alignment of the text relative to [`Label::at`].
     pub align: Align,
-    /// In bold, which is wider.
+    /// Whether the text is bold, which also makes it wider.
     pub strong: bool,
-    /// In the fixed-width font, for metrics and settings.
+    /// Whether the text uses the monospace font, as metrics and settings do.
     pub mono: bool,
 }
 
 impl Label {
-    /// A plain text that begins at `x`, on the baseline `y`.
+    /// Creates a plain label that starts at `x`, on the baseline `y`.
     pub fn new(x: f64, y: f64, size: f64, ink: Ink, text: impl Into<String>) -> Self {
         Self {
             at: Point::new(x, y),
@@ -59,7 +59,7 @@ impl Label {
         }
     }
 
-    /// With another text.
+    /// Replaces the label's text.
     pub fn text(self, text: impl Into<String>) -> Self {
         Self {
             text: text.into(),
@@ -67,32 +67,32 @@ impl Label {
         }
     }
 
-    /// With another font size.
+    /// Sets the font size, in pixels.
     pub fn size(self, size: f64) -> Self {
         Self { size, ..self }
     }
 
-    /// In another colour.
+    /// Sets the label's colour.
     pub fn ink(self, ink: Ink) -> Self {
         Self { ink, ..self }
     }
 
-    /// In bold.
+    /// Makes the label bold.
     pub fn strong(self) -> Self {
         Self { strong: true, ..self }
     }
 
-    /// In bold, or not.
+    /// Sets whether the label is bold.
     pub fn strong_if(self, strong: bool) -> Self {
         Self { strong, ..self }
     }
 
-    /// In the fixed-width font.
+    /// Switches the label to the monospace font.
     pub fn mono(self) -> Self {
         Self { mono: true, ..self }
     }
 
-    /// The label begins at its place.
+    /// Aligns the label so that it starts at its anchor point.
     pub fn start(self) -> Self {
         Self {
             align: Align::Start,
@@ -100,7 +100,7 @@ impl Label {
         }
     }
 
-    /// The label is centred on its place.
+    /// Centres the label on its anchor point.
     pub fn middle(self) -> Self {
         Self {
             align: Align::Middle,
@@ -108,7 +108,7 @@ impl Label {
         }
     }
 
-    /// The label ends at its place.
+    /// Aligns the label so that it ends at its anchor point.
     pub fn end(self) -> Self {
         Self {
             align: Align::End,
@@ -116,13 +116,13 @@ impl Label {
         }
     }
 
-    /// Moves it. `y` is the baseline.
+    /// Moves the label's anchor point. `y` is the baseline.
     pub fn at(mut self, x: f64, y: f64) -> Self {
         self.at = Point::new(x, y);
         self
     }
 
-    /// This one if it fits into the width, and else the shorter one, cut if necessary.
+    /// Returns this label if it fits into `width`, and otherwise `shorter`, truncated if necessary.
     pub fn or(self, shorter: Label, width: f64) -> Self {
         if self.width() <= width {
             self
@@ -131,12 +131,12 @@ impl Label {
         }
     }
 
-    /// Cut to the width with an ellipsis.
+    /// Truncates the text with an ellipsis if it is wider than `width` pixels.
     pub fn fit(self, width: f64) -> Self {
         self.fit_among(width, &[])
     }
 
-    /// Cuts a name to the width. The name keeps the part in which it differs from the others.
+    /// Shortens a name to fit into `width` pixels, and keeps the part that distinguishes it from `others`.
     pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
         let space = (width / self.size / self.em()).floor().max(0.0);
         if space < 1.0 {
@@ -147,12 +147,12 @@ impl Label {
         self
     }
 
-    /// An upper estimate.
+    /// Returns a generous estimate of the text's width, in pixels.
     pub fn width(&self) -> f64 {
         self.text.chars().count() as f64 * self.size * self.em()
     }
 
-    /// The place of the text, by the same estimate.
+    /// Returns the estimated bounding box of the text.
     pub fn bounds(&self) -> Rect {
         let width = self.width();
         let x = match self.align {
@@ -173,12 +173,12 @@ impl Label {
     }
 }
 
-/// A text on the baseline `y`.
+/// Creates a label in the main text colour that starts at `x`, on the baseline `y`.
 pub fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     Label::new(x, y, size, Ink::Text, text)
 }
 
-/// A text whose small letters are centred on `y`.
+/// Creates a label in the main text colour whose lowercase letters are vertically centred on `y`.
 pub fn text_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     words(x, y + 0.36 * size, size, text)
 }

@@ -1,8 +1,8 @@
-//! Lengths as the text of an SVG.
+//! Formats lengths for SVG attributes.
 
 use std::fmt::Write;
 
-/// A length to a tenth of a pixel, without trailing zeros.
+/// Formats a length, rounded to a tenth of a pixel and without trailing zeros.
 pub fn px(value: f64) -> String {
     let mut text = String::new();
     write_length(&mut text, value);

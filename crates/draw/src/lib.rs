@@ -1,8 +1,9 @@
-//! What all pictures are drawn with: geometry, shapes, motion, and one symbol for each thing.
+//! The drawing primitives of all diagrams: geometry, shapes, animation, and shared symbols such as a producer or a
+//! partition.
 //!
-//! All places and sizes are in CSS pixels, and y grows downwards.
+//! All positions and sizes are in CSS pixels, and y grows downwards.
 //!
-//! **Invariant:** nothing here knows a run, the engine or a browser.
+//! **Invariant:** nothing here depends on a run, the engine or a browser.
 
 mod arrow_keys;
 mod colour;

@@ -1,4 +1,4 @@
-//! Turns each change of the layout into a short movement, and keeps small changes of a measured rate out of it.
+//! Animates layout changes with easing, and keeps small fluctuations of measured rates out of the layout.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -12,12 +12,13 @@ struct Eased {
     is_used: bool,
 }
 
-/// The memory of one picture between two layouts. A *part* is any value that stays the same for one thing.
+/// The animation state of one picture, kept from one layout to the next. A *part* is any hashable value that identifies
+/// an element across layouts.
 #[derive(Debug, Clone, Default)]
 pub struct Motion {
-    /// By the part and the name of one of its numbers.
+    /// The animated values, keyed by the hash of the part and the name of the property.
     eased: BTreeMap<(u64, &'static str), Eased>,
-    /// With whether the last layout has asked for it.
+    /// The value that `settle` holds for each part, and whether the current layout has used it.
     settled: BTreeMap<u64, (f64, bool)>,
     now_ms: f64,
     ends_ms: f64,
@@ -30,25 +31,25 @@ pub struct Motion {
 }
 
 impl Motion {
-    /// The length of a movement, on the wall clock.
+    /// The duration of an animation, in wall-clock time.
     pub const LASTS_MS: f64 = 600.0;
-    /// A smaller change of a place is no movement.
+    /// The threshold in pixels above which a change of position is animated.
     const MIN: f64 = 2.5;
 
-    /// Sets the wall clock for the next layout. `is_still` is `prefers-reduced-motion`. Only while the run plays are
-    /// rates kept calm.
+    /// Sets the wall-clock time for the next layout. `is_still` is the browser's `prefers-reduced-motion`. Rates are
+    /// stabilised only while `is_playing` is true.
     pub fn at(&mut self, now_ms: f64, is_still: bool, is_playing: bool) -> &mut Self {
         (self.now_ms, self.is_still, self.is_exact) = (now_ms, is_still, !is_playing);
         self
     }
 
-    /// Whether the last layout was in the middle of a movement.
+    /// Whether an animation was still running at the last layout.
     pub fn is_moving(&self) -> bool {
         self.now_ms < self.ends_ms
     }
 
-    /// Nothing moves into a picture that was empty, or had, another size, or a distant moment. `speed` is virtual time for
-    /// each unit of wall time.
+    /// Begins a layout. Animations are skipped if the picture was empty, its size has changed, or virtual time has
+    /// jumped. `speed` is the ratio of virtual time to wall-clock time.
     pub fn begin(&mut self, size: (f64, f64), now_us: u64, speed: f64) {
         let virtual_ms = now_us as f64 / 1_000.0;
         self.has_jumped =
@@ -57,23 +58,24 @@ impl Motion {
         self.size = size;
     }
 
-    /// Whether this layout is of a moment far from that of the last one.
+    /// Whether virtual time has jumped far since the previous layout.
     pub fn has_jumped(&self) -> bool {
         self.has_jumped
     }
 
-    /// Forgets the parts that are gone.
+    /// Ends a layout, and drops the state of the parts that it did not use.
     pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
         self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
-    /// Forgets all places, so that nothing moves into the next layout.
+    /// Drops all animated values, so that the next layout appears without animation.
     pub fn forget(&mut self) {
         self.eased.clear();
     }
 
-    /// The last value, unless the new one differs by more than 7 %, and by more than `least`.
+    /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
+    /// than 7 % and by more than `least`. A change to or from 0, or while the run is paused, always passes.
     pub fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
         let (kept, is_used) = self.settled.entry(id(part)).or_insert((value, true));
         if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > least.max(0.07 * value) {
@@ -83,7 +85,7 @@ impl Motion {
         *kept
     }
 
-    /// Where that number is on its way to `to`.
+    /// Returns the current value of the property `name` of `part`, which eases towards `to`. A new part starts at `to`.
     pub fn ease(&mut self, part: impl Hash, name: &'static str, to: f64) -> f64 {
         self.ease_from(part, name, to, to)
     }
@@ -93,8 +95,8 @@ impl Motion {
         self.ease_in_time(part, name, (from, to), Self::LASTS_MS)
     }
 
-    /// Like [`Motion::ease_from`], but the first movement of a new part takes `first_ms`, for a change that is to be
-    /// watched.
+    /// Like [`Motion::ease_from`], but the first animation of a new part takes `first_ms`, so that the viewer can
+    /// follow the change.
     pub fn ease_in_time(&mut self, part: impl Hash, name: &'static str, (from, to): (f64, f64), first_ms: f64) -> f64 {
         let now_ms = self.now_ms;
         let eased = self.eased.entry((id(part), name)).or_insert(Eased {
@@ -112,14 +114,15 @@ impl Motion {
             (eased.from, eased.since_ms, eased.lasts_ms) = (eased.value(now_ms), now_ms, left_ms);
             self.ends_ms = self.ends_ms.max(now_ms + left_ms);
         } else if eased.from == eased.to {
-            // A step that is too small for a movement must not begin one.
+            // A change below the threshold must not start an animation.
             eased.from = to;
         }
         eased.to = to;
         eased.value(now_ms)
     }
 
-    /// Where that number was in the last layout.
+    /// Returns the current value of the property `name` of `part` without changing its target. `None` if the property
+    /// is not tracked.
     pub fn last(&self, part: impl Hash, name: &'static str) -> Option<f64> {
         self.eased.get(&(id(part), name)).map(|eased| eased.value(self.now_ms))
     }
@@ -132,7 +135,8 @@ fn id(part: impl Hash) -> u64 {
 }
 
 impl Eased {
-    /// The movement starts fast, so that a part still moves when it gets a new goal ten times a second.
+    /// Returns the value at `now_ms`, with quadratic ease-out. The fast start keeps a part moving even if it gets a new
+    /// target ten times a second.
     fn value(&self, now_ms: f64) -> f64 {
         let left = 1.0 - ((now_ms - self.since_ms) / self.lasts_ms).clamp(0.0, 1.0);
         self.to + (self.from - self.to) * left * left

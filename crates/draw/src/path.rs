@@ -24,7 +24,7 @@ impl PathData {
         self
     }
 
-    /// Straight lines through the points.
+    /// Creates a polyline through `points`.
     pub fn lines(points: &[(f64, f64)]) -> Self {
         let mut path = Self::default();
         path.add_lines(points);
@@ -38,13 +38,13 @@ impl PathData {
         }
     }
 
-    /// Lines through points that are given in units of `size` around the centre.
+    /// Creates a polyline through `points`, which are relative to `centre` and in units of `size`.
     pub fn metric(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
         let place = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
         Self::lines(&points.iter().map(place).collect::<Vec<_>>())
     }
 
-    /// Several lines, whose points are given in shares of the rectangle's width and height.
+    /// Creates several polylines inside `rect`. Their points are given as fractions of its width and height.
     pub fn within(rect: Rect, lines: &[&[(f64, f64)]]) -> Self {
         let place = |(x, y): &(f64, f64)| (rect.x + x * rect.w, rect.y + y * rect.h);
         let mut path = Self::default();
@@ -60,7 +60,7 @@ impl PathData {
         self
     }
 
-    /// Lines with round corners.
+    /// Creates a polyline through `points` whose corners are rounded with `radius`.
     pub fn rounded(points: &[Point], radius: f64) -> Self {
         let mut path = Self::default();
         for (index, point) in points.iter().enumerate() {
@@ -77,14 +77,15 @@ impl PathData {
         path
     }
 
-    /// A curve that leaves and arrives level.
+    /// Adds a Bézier curve that is horizontal at both ends.
     pub fn add_curve(&mut self, from: Point, to: Point) {
         let middle = (from.x + to.x) / 2.0;
         self.add('M', &[from.x, from.y])
             .add('C', &[middle, from.y, middle, to.y, to.x, to.y]);
     }
 
-    /// An area along level curves through these points. Each has the width of the area there.
+    /// Adds a closed ribbon whose centre line passes horizontally through each of `points`. Each point comes with the
+    /// ribbon's width there.
     pub fn add_ribbon(&mut self, points: &[(Point, f64)]) {
         for side in [-0.5, 0.5] {
             let along = |index: usize| points[if side < 0.0 { index } else { points.len() - 1 - index }];
@@ -108,7 +109,7 @@ impl PathData {
         self.add('z', &[]);
     }
 
-    /// Adds a rectangle whose corners have that radius.
+    /// Adds a rectangle with the corner radius `corner`.
     pub fn add_box(&mut self, rect: Rect, corner: f64) {
         let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);
         let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
@@ -123,7 +124,7 @@ impl PathData {
         self.add('z', &[]);
     }
 
-    /// An arc of `share` of a circle, clockwise from its top.
+    /// Creates an arc that covers the fraction `share` of a circle, clockwise from its top.
     pub fn arc(centre: Point, radius: f64, share: f64) -> Self {
         let mut path = Self::default();
         path.add('M', &[centre.x, centre.y - radius]);
@@ -135,7 +136,7 @@ impl PathData {
         path
     }
 
-    /// A cross that reaches that far to each side.
+    /// Creates a diagonal cross that extends `radius` to each side of `centre`.
     pub fn cross(centre: Point, radius: f64) -> Self {
         let (x, y, r) = (centre.x, centre.y, radius);
         let mut path = Self::lines(&[(x - r, y - r), (x + r, y + r)]);
@@ -143,7 +144,7 @@ impl PathData {
         path
     }
 
-    /// The head of an arrow at `tip`, which comes from the direction of `from`.
+    /// Adds an arrowhead at `tip` that points away from `from`.
     pub fn add_arrow(&mut self, from: Point, tip: Point, size: f64) {
         let length = from.distance(tip).max(1e-6);
         let (x, y) = ((tip.x - from.x) / length * size, (tip.y - from.y) / length * size);

@@ -3,19 +3,20 @@
 use crate::{Ink, Label, Paint, Point, Rect};
 use std::rc::Rc;
 
-/// The form of a metric.
+/// The geometry of a shape, without its paint.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Outline {
-    /// With the radius of its corners.
+    /// A rectangle, with its corner radius.
     Rect(Rect, f64),
-    /// With its radius.
+    /// A circle, with its centre and radius.
     Circle(Point, f64),
-    /// In SVG's path syntax.
+    /// A path in SVG's syntax.
     Path(String),
 }
 
 /// One element of the picture.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub enum Shape {
     /// An area or a line.
     Figure(Outline, Paint),
@@ -23,19 +24,18 @@ pub enum Shape {
     Text(Label),
     /// The letters of a row of tiles, each at its own centre.
     Letters {
-        /// Each letter with its x.
+        /// Each letter with the x coordinate of its centre.
         letters: Vec<(char, f64)>,
-        /// The texts' baseline.
+        /// The y coordinate of the letters' baseline.
         y: f64,
-        /// The texts' font size.
+        /// The font size, in pixels.
         size: f64,
-        /// The texts' colour.
         ink: Ink,
     },
 }
 
 impl Shape {
-    /// The place of a text; `None` for all other shapes.
+    /// Returns the bounding box of a text. `None` for an empty text and for all other shapes.
     pub fn text_bounds(&self) -> Option<Rect> {
         match self {
             Self::Text(label) if !label.text.is_empty() => Some(label.bounds()),
@@ -44,11 +44,11 @@ impl Shape {
     }
 }
 
-/// Shapes that belong together. A layer that is equal to the last one is not drawn again.
+/// A group of shapes in a picture. A layer that has not changed since the last layout is not redrawn.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Layer {
-    /// The id is the same from one layout to the next: `lane-3`.
+    /// An id that is stable across layouts, such as `lane-3`.
     pub id: String,
-    /// From the back to the front.
+    /// The shapes in drawing order, from back to front.
     pub shapes: Rc<[Shape]>,
 }

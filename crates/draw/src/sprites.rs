@@ -1,11 +1,13 @@
-//! The records that the eye follows. Each one goes to the place that the run has given it, along its way, and no faster
-//! than can be seen. So it may be a little behind the run, and is never ahead of it.
+//! Animates the records that the viewer can follow individually. Each moves along its route to the position that the
+//! simulation gives it, slowly enough to be seen. So the animation may lag a little behind the simulation, but is never
+//! ahead of it.
 
 use crate::{Point, RecordLook, Tile, TileId, between};
 use std::collections::{BTreeMap, VecDeque};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
-/// The wall time in which a record crosses the whole picture. No way takes longer.
+/// The wall-clock time in which a record crosses the whole picture. On a longer route it speeds up to take the same
+/// time.
 const CROSSING_MS: f64 = 1_400.0;
 const DETOUR_MS: f64 = 900.0;
 const BATCH_GAP_MS: f64 = 45.0;
@@ -14,19 +16,19 @@ const BATCH_GAP_MS: f64 = 45.0;
 struct Sprite {
     tile: Tile,
     at: Point,
-    /// The points that it has yet to pass.
+    /// The waypoints that the sprite has yet to pass.
     way: VecDeque<Point>,
-    /// In units for each millisecond.
+    /// The speed, in pixels per millisecond.
     speed: f64,
-    /// How long it stays where it is before it moves.
+    /// The remaining delay before the sprite starts to move.
     wait_ms: f64,
-    /// The scene has no place for it any more. It ends its way, and is gone.
+    /// Whether the tile is no longer in the scene. The sprite finishes its route and is then removed.
     is_leaving: bool,
-    /// The sprite was not at its place when the last scene was made.
+    /// Whether the sprite had not reached its target when the last scene was built.
     is_in_flight: bool,
 }
 
-/// The travellers of one picture, from frame to frame.
+/// The animation state of the moving records of one picture, kept from frame to frame.
 #[derive(Debug, Clone, Default)]
 pub struct Sprites {
     all: BTreeMap<TileId, Sprite>,
@@ -34,12 +36,13 @@ pub struct Sprites {
 }
 
 impl Sprites {
-    /// Whether they know the last scene, which had that size.
+    /// Whether the last scene that the sprites followed had this `size`.
     pub fn has_followed(&self, size: (f64, f64)) -> bool {
         self.size == size
     }
 
-    /// Takes the places of a new scene. `way_of` has the points that a tile passes from a stop to its place.
+    /// Updates the sprites' targets from the tiles of a new scene. `way_of` returns the waypoints from a given stop to
+    /// the tile's position.
     pub fn follow_tiles(
         &mut self,
         size: (f64, f64),
@@ -67,7 +70,7 @@ impl Sprites {
                             let wait_ms = set_off.entry(batch).or_default();
                             sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
                         }
-                        // It may not have reached its last place, which is no part of its way any more.
+                        // The sprite may not have reached its previous target, which is no longer on its route.
                         let next = way_of(from, tile);
                         let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
                         let is_ahead = |point: &Point| last.batch.is_none() || point.x > passed;
@@ -119,29 +122,30 @@ impl Sprites {
         }
     }
 
-    /// Whether that traveller of the last scene was not at its place then. It is then one of [`Sprites::in_flight`].
+    /// Whether the tile's sprite had not reached its target when the last scene was built. If so, it is one of
+    /// [`Sprites::in_flight`].
     pub fn is_in_flight(&self, tile: &Tile) -> bool {
         self.all.get(&tile.id).is_some_and(|sprite| sprite.is_in_flight)
     }
 
-    /// Lets that wall time pass.
+    /// Advances all sprites by `ms` milliseconds of wall-clock time.
     pub fn advance(&mut self, ms: f64) {
         self.all.values_mut().for_each(|sprite| sprite.advance(ms));
         self.all
             .retain(|_, sprite| !(sprite.is_leaving && sprite.way.is_empty()));
     }
 
-    /// Whether any of them is not at its place.
+    /// Whether any sprite has not reached its target yet.
     pub fn is_moving(&self) -> bool {
         self.all.values().any(|sprite| !sprite.has_arrived())
     }
 
-    /// Forgets where they were, for a run that has jumped.
+    /// Removes all sprites, for when the run has jumped in time.
     pub fn clear(&mut self) {
         *self = Self::default();
     }
 
-    /// The tiles in flight, each where it is now. The named ones are last, so that they are in front.
+    /// Returns the tiles in flight at their current positions. Named tiles come last, so that they are drawn on top.
     pub fn in_flight(&self) -> Vec<Tile> {
         let seen = self
             .all
@@ -160,7 +164,8 @@ impl Sprite {
         self.way.is_empty() && self.at == self.tile.rect.centre()
     }
 
-    /// A failed record has a long way to its retry topic, and must be there before its delay is over.
+    /// Sets the speed so that the rest of the route is covered in time. A failed record gets less time, because it must
+    /// reach its retry topic before its retry delay is over.
     fn pace(&mut self, usual_speed: f64) {
         let is_detour = self.tile.travel.as_ref().is_some_and(|travel| travel.hurries);
         self.speed = usual_speed.max(self.length() / if is_detour { DETOUR_MS } else { CROSSING_MS });
@@ -174,7 +179,8 @@ impl Sprite {
     }
 
     fn advance(&mut self, ms: f64) {
-        /// Near its place it slows down, so that a place that moves ten times a second is followed smoothly.
+        /// The time constant with which a sprite slows down near its target, so that it smoothly follows a target that
+        /// moves ten times a second.
         const SOFT_MS: f64 = 90.0;
         let waited_ms = ms.min(self.wait_ms);
         self.wait_ms -= waited_ms;

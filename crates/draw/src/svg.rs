@@ -1,17 +1,17 @@
-//! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
+//! Writes shapes as SVG. An exported file uses no CSS, because slide and drawing programs support only part of it.
 
 use crate::{Ink, Outline, Paint, Shape, Theme, px, text_at};
 use partitura_format::joined;
 use std::fmt::Write;
 
-/// A picture as a list of shapes, from the back to the front.
+/// A static picture: a list of shapes, from back to front.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Still {
-    /// The picture's width and its height.
+    /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
-    /// All that it shows.
+    /// The shapes in drawing order, from back to front.
     pub shapes: Vec<Shape>,
-    /// The picture in words.
+    /// A text description of the picture, written to the SVG's `<desc>`.
     pub description: String,
 }
 
@@ -50,7 +50,7 @@ pub fn svg_file(pictures: &[Still], theme: Theme) -> String {
     svg + "</svg>\n"
 }
 
-/// The elements for these shapes. Without a theme they are for a page, and take their colours from its styles.
+/// Returns the SVG elements for `shapes`. Without a `theme`, colours are CSS variables that the page resolves.
 pub fn svg_elements(shapes: &[Shape], theme: Option<Theme>) -> String {
     let mut writer = Writer {
         svg: String::new(),
@@ -81,7 +81,7 @@ impl Writer {
                 self.text(label.ink, &label.text);
             }
             Shape::Letters { letters, y, size, ink } if self.theme.is_none() => self.letters(letters, *y, *size, *ink),
-            // Only browsers place the letters of one text one by one.
+            // Only browsers support an x for each letter of a text, so a file gets one element per letter.
             Shape::Letters { letters, y, size, ink } => {
                 letters.chunks(1).for_each(|one| self.letters(one, *y, *size, *ink));
             }
@@ -154,7 +154,8 @@ impl Writer {
     }
 }
 
-/// The text for a place between tags or quotes, in XML or HTML. XML has no way to write most control characters.
+/// Escapes text for XML or HTML content or a double-quoted attribute. Control characters become spaces, because XML
+/// cannot represent most of them.
 pub fn escaped(text: &str) -> String {
     let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     let is_forbidden = |letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}');

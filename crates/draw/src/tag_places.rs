@@ -1,13 +1,13 @@
-//! Finds a place for each name and label, where it covers no other text.
+//! Positions record names and lesson labels so that they cover no other text.
 
 use crate::tile::NAME_SIZE;
 use crate::{Ink, PathData, Point, Rect, Shape, Tile, text_at};
 use tiny_sort::stable::sort_by;
 
-/// The height of the frame of a name or a label.
+/// The height of the frame around a record's name or a lesson step's label, in pixels.
 pub const TAG_HEIGHT: f64 = 19.0;
 
-/// The room for names and labels in one picture.
+/// Positions the record names and lesson labels of one picture, and tracks which space is taken.
 pub struct TagPlaces {
     room: Rect,
     taken: Vec<Rect>,
@@ -15,7 +15,7 @@ pub struct TagPlaces {
 }
 
 impl TagPlaces {
-    /// `taken` has the texts that are there already.
+    /// Creates a layout within `room`. `taken` holds the bounding boxes of the texts that are already in the picture.
     pub fn new(room: Rect, taken: Vec<Rect>) -> Self {
         Self {
             room,
@@ -24,7 +24,7 @@ impl TagPlaces {
         }
     }
 
-    /// These places are covered only if that saves a text, or a long way.
+    /// Sets areas that a label covers only if it would otherwise cover a text or lie far from its target.
     #[must_use]
     pub fn avoiding(self, avoided: Vec<Rect>) -> Self {
         Self { avoided, ..self }
@@ -34,7 +34,7 @@ impl TagPlaces {
         (0.5 * self.room.w).min(250.0)
     }
 
-    /// Gives a tile that has a name a frame for it.
+    /// Positions a callout with the tile's name. Does nothing if the tile has no name.
     pub fn name(&mut self, tile: &mut Tile) {
         let title = tile.title.as_ref().filter(|title| !title.words.is_empty());
         if let Some(words) = title.map(|title| title.words.clone()) {
@@ -42,19 +42,19 @@ impl TagPlaces {
         }
     }
 
-    /// Gives a tile a frame with that text.
+    /// Positions a callout with `text` near the tile, and stores it in `tile.callout`.
     pub fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
         let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
     }
 
-    /// The width of a step's label.
+    /// Returns the width in pixels of a lesson step's label with `text`, including its padding.
     pub fn label_width(&self, text: &str) -> f64 {
         text_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
     }
 
-    /// A step's label, at the upper or the lower edge of a thing.
+    /// Draws a lesson step's label in free space near the top or bottom edge of `near`.
     pub fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
         let frame = self.find(near, self.label_width(text), false);
         let label = text_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
@@ -64,7 +64,7 @@ impl TagPlaces {
         ]
     }
 
-    /// A step's label, with a line to its target if there was no space beside the target.
+    /// Draws a lesson step's label, with a line to its target `near` if there was no space right beside the target.
     pub fn tied_label(&mut self, near: Rect, text: &str) -> Vec<Shape> {
         let label = self.label(near, text);
         let frame = self.taken.last().copied().unwrap_or(near);
@@ -79,7 +79,8 @@ impl TagPlaces {
             .collect()
     }
 
-    /// The free place for a frame that is nearest to the upper edge of a thing, or else to its lower edge.
+    /// Finds and reserves the free position for a frame that is closest to the top edge of `near`, or else to its
+    /// bottom edge. If none is free, the frame covers other text.
     fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
         let room = self.room;
         let place = |rows: i32, sideways: i32, is_below: bool| {
@@ -90,7 +91,7 @@ impl TagPlaces {
                 near.y - TAG_HEIGHT - 7.0 * f64::from(rows)
             };
             let x = near.centre().x - width / 2.0 + f64::from(sideways) * (width / 4.0).max(12.0);
-            // A name without a line must not lose its thing.
+            // Distance costs twice as much for a label that has no line to its target.
             let cost = away * if has_stem { 1.0 } else { 2.0 }
                 + 9.0 * f64::from(sideways.abs())
                 + if is_below { 5.0 } else { 0.0 }
@@ -100,7 +101,7 @@ impl TagPlaces {
                 Rect::new(x.min(room.w - width - 2.0).max(2.0), y, width, TAG_HEIGHT),
             )
         };
-        // A label may lie on its thing, if that fills the room.
+        // A label without a line may overlap its target, in case the target fills the bounds.
         let all = (if has_stem { 0 } else { -6 }..16).flat_map(|rows| {
             (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
         });
@@ -116,7 +117,7 @@ impl TagPlaces {
         places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
         sort_by(&mut places, |a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        // A place far from its thing says less than one that covers something.
+        // Covering an avoided area has a fixed cost, because a position far from the target is even less clear.
         let cost = |(cost, frame): &&(f64, Rect)| cost + if is_off(&self.avoided, frame) { 0.0 } else { 60.0 };
         let free = places.iter().filter(|(_, frame)| is_off(&self.taken, frame));
         let free = free.min_by(|a, b| cost(a).total_cmp(&cost(b)));

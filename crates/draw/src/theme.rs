@@ -1,13 +1,13 @@
-//! The two themes. Their colours and fonts are those of the page's `theme.css`.
+//! The light and dark themes. Their colours and fonts come from the page's `theme.css`.
 
 const CSS: &str = include_str!("../../../static/css/theme.css");
 
-/// The colours of a picture that is a file.
+/// The colour theme of a picture that is exported as a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Theme {
-    /// Dark ink on light paper.
+    /// Dark text on a light background.
     Light,
-    /// Light ink on dark paper.
+    /// Light text on a dark background.
     Dark,
 }
 

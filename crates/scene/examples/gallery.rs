@@ -12,7 +12,7 @@ use std::{env, fs, thread};
 
 type Outcome<T> = Result<T, Box<dyn Error + Send + Sync>>;
 
-/// The room for the picture on a phone, and on a desk.
+/// The size of the picture on a phone and on a desktop, in pixels.
 const SIZES: [(&str, (f64, f64)); 2] = [("phone", (390.0, 320.0)), ("desk", USUAL_SIZE)];
 
 const HEAD: &str = "<!doctype html><meta charset=utf-8><meta name=color-scheme content='light dark'>\

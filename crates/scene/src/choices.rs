@@ -1,4 +1,4 @@
-//! What a person has chosen to see in the pictures.
+//! The user's choices of what the pictures show.
 
 use crate::target::Target;
 use partitura_engine::base::{BrokerId, PartitionId};
@@ -6,32 +6,32 @@ use partitura_engine::setup::Setup;
 use partitura_run::RecordName;
 use partitura_run::chart::{ChartLanes, ChartWindow};
 
-/// What a person has chosen. The default is the picture as a step of a lesson has it.
+/// The user's choices of what the pictures show. The default gives the picture that a lesson step shows.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Choices {
-    /// A key that was typed or clicked.
+    /// The record key that the user typed or clicked.
     pub key: Option<String>,
     /// A record to follow.
     pub record: Option<RecordName>,
-    /// In *Flow*: the share group that takes the place of the consumer group.
+    /// The share group that the view *Flow* shows instead of the consumer group.
     pub share_group: Option<String>,
-    /// In *Flow*: whether the steps inside murmur2 are open.
+    /// Whether the view *Flow* shows the steps inside murmur2.
     pub has_hash_steps: bool,
-    /// In *Brokers*: the thing whose events are listed. It keeps its place.
+    /// The selected element in the view *Brokers*, whose events are listed. It keeps its position.
     pub selected: Option<Target>,
-    /// If not all partitions fit: how many times the next ones were asked for.
+    /// How many times the user has paged to the next partitions, if not all of them fit.
     pub page: usize,
-    /// In *Log*: the copy whose files are listed.
+    /// The replica whose files the view *Log* lists.
     pub copy: Option<(PartitionId, BrokerId)>,
-    /// In *Clients*: the picture. Without one, the run chooses.
+    /// The picture that the view *Clients* shows. If `None`, it is derived from the run's setup.
     pub clients: Option<ClientsPicture>,
-    /// In *Groups*: what the lanes are, and how far back they go.
+    /// The kind of lanes in the chart of the view *Groups*, and how far back in time they go.
     pub chart: (ChartLanes, ChartWindow),
-    /// The picture is only looked at, on the start page. It has no steps of the hash, and leads nowhere.
+    /// Whether the picture is the preview on the start page, which has no hash steps and no links to other views.
     pub is_preview: bool,
 }
 
-/// A picture of the view.
+/// One of the pictures that the view *Clients* can show.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClientsPicture {
     /// A gate for each `client.id`, between the clients and the brokers.
@@ -50,7 +50,7 @@ impl ClientsPicture {
         (Self::Zones, "Zones"),
     ];
 
-    /// The picture that says the most about a run.
+    /// Returns the picture that is most relevant to a run with this setup.
     pub fn from_setup(setup: &Setup) -> Self {
         let mut producers = setup.topics.iter().map(|topic| &topic.producer);
         if setup.broker.is_rack_aware {

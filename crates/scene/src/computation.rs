@@ -9,11 +9,11 @@ use partitura_engine::observe::{ClusterView, LastSentView};
 use partitura_engine::sim::Focus;
 use partitura_format::{grouped, shortened, signed};
 
-/// Longer keys are shortened, in characters.
+/// The maximum length of a displayed key, in characters. Longer keys are shortened.
 const MAX_LETTERS: usize = 24;
 
-/// The lines for the last record of all producers; empty before the first one. If that record has a key,
-/// the key of the subject `about` replaces it.
+/// Returns the lines that explain the partition of the last record that any producer sent; empty before the first
+/// record. If that record has a key, the key of the subject `about` is explained instead.
 #[must_use]
 pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
@@ -44,8 +44,8 @@ pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> V
     }
 }
 
-/// The key that a record about that subject was sent with. With a salt or a second part it is not the subject itself,
-/// so it is taken from the newest such record; `None` if none is in sight.
+/// Returns the key that records about `subject` are sent with. A salted or compound key differs from the subject, so it
+/// is read from the subject's newest record in `view`; `None` if there is no such record.
 fn key_of(subject: KeyId, view: &ClusterView, rule: &KeyRule) -> Option<KeyId> {
     if *rule == KeyRule::Subject {
         return Some(subject);
@@ -121,8 +121,8 @@ impl Sent<'_> {
         hashed.unwrap_or_else(|| vec![format!("\"{}\"", shortened(key, MAX_LETTERS)), self.to()])
     }
 
-    /// The hash of `part`, the treatment of its sign, and the remainder. `None` if the result is
-    /// not the record's partition.
+    /// Returns the lines that show the hash of `part`, the handling of its sign, and the modulo. `None` if the result
+    /// is not the record's partition.
     fn hashed(&self, rule: KeyHash, part: &str, key: &str) -> Option<Vec<String>> {
         let found = rule.partition(part.as_bytes(), self.partitions)?;
         if found != u32::from(self.last.partition) {

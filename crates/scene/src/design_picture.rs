@@ -1,4 +1,4 @@
-//! A design as a still picture of the view *System*, for a page that has no run.
+//! Draws a design as a still picture of the view *System*, for a page that has no run.
 
 use crate::choices::Choices;
 use crate::drawing::DrawingRequest;
@@ -9,8 +9,8 @@ use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run, Side};
 
-/// The map of a challenge's design at work, for a room of that size in CSS pixels. A large design outgrows the room.
-/// `None` if the plan cannot be played.
+/// Plays a challenge's design and draws it in the view *System*, for a viewport of `size` CSS pixels. A large design
+/// overflows the viewport. `None` if the plan cannot be played.
 #[must_use]
 pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<Still> {
     let mut playback = Playback::new(Run::open(plan).ok()?).without_scouts();

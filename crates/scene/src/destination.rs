@@ -1,31 +1,32 @@
-//! Where a click on a thing leads: a view, and the thing that it shows first.
+//! The destination of a click: a view, and the element that it shows first.
 
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::{Focus, Selection};
 use partitura_lesson::ViewId;
 use partitura_run::RecordName;
 
-/// A view with an optional thing in it. Partitions are given by their index in the shown topic.
+/// A view to open, optionally at a specific element. Partitions are given by their index in the shown topic.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Destination {
-    /// A view as it was left.
+    /// A view, in the state in which the user left it.
     View(ViewId),
     /// *Flow*, with this topic and group.
     Flow(Selection),
-    /// *Keys*, with the way of this key to its partition.
+    /// The view *Keys*, showing how this key maps to its partition.
     Key(String),
     /// *Retries*, with the history of this record.
     Record(RecordName),
     /// *Brokers*, with the row of this partition selected.
     PartitionBrokers(u16),
-    /// *Log*, with the files of this partition's leader. Without a leader, they are those of its first replica.
+    /// The view *Log*, with the files of this partition's leader, or of its first replica if it has no leader.
     PartitionLog(u16),
     /// *Log*, with the files of this partition on this broker.
     ReplicaLog(u16, BrokerId),
 }
 
 impl Destination {
-    /// *Flow* with the topic and the group of `focus`. A link names neither if it is the first one.
+    /// Returns the view *Flow* for the topic and group of `focus`. The first group is left unnamed in the link, and so
+    /// is the first topic if the group is unnamed.
     pub fn flow(focus: Focus) -> Self {
         let (topic, group) = (&focus.topic().name, focus.group().name());
         let is_first_topic = focus.setup().find_topic(topic) == Some(0);

@@ -1,4 +1,4 @@
-//! Which details the picture has now.
+//! Which optional details the picture currently draws.
 
 use partitura_lesson::{Detail, Details};
 use partitura_run::playback::Playback;
@@ -6,30 +6,30 @@ use partitura_run::playback::Playback;
 /// The details that the views draw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ShownDetails {
-    /// No step decides: the person explores the run, and each view draws what it finds useful.
+    /// No lesson step restricts the details: the user explores the run, and each view chooses its own.
     #[default]
     Free,
-    /// The open step has chosen them.
+    /// The details that the current lesson step has chosen.
     Chosen(Details),
 }
 
 impl ShownDetails {
-    /// The details of the open step in a lesson or in the editor, and else [`Self::Free`].
+    /// Returns the details of the current step in a lesson or in the editor, and otherwise [`Self::Free`].
     pub fn from_playback(playback: &Playback) -> Self {
         playback.details().map_or(Self::Free, Self::Chosen)
     }
 
-    /// Whether that detail may be drawn. All may if no step decides.
+    /// Whether `detail` may be drawn. Always true if no lesson step restricts the details.
     pub fn has(self, detail: Detail) -> bool {
         self.chosen().is_none_or(|details| details.has(detail))
     }
 
-    /// Whether no step decides.
+    /// Whether no lesson step restricts the details.
     pub fn is_free(self) -> bool {
         self == Self::Free
     }
 
-    /// The choice of the step; `None` if no step decides.
+    /// The details that the lesson step has chosen; `None` if no step restricts them.
     pub fn chosen(self) -> Option<Details> {
         match self {
             Self::Free => None,

@@ -1,19 +1,19 @@
-//! When a lag is gone, in words of several lengths.
+//! Formats the time until a consumer lag is drained, as texts of several lengths.
 
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
 use partitura_format::{grouped, time_up};
 
-/// For a narrow place: `3 s`, `4 min`, `↑`; nothing without a lag.
+/// Formats the time to catch up for a narrow space: `3 s`, `4 min`, `↑`. `None` if there is no lag.
 pub fn short(when: Drains) -> Option<String> {
     words(when, "", 0)
 }
 
-/// Beside a lag: `in 3 s`, `grows`.
+/// Formats the time to catch up for use beside a lag: `in 3 s`, `grows`. `None` if there is no lag.
 pub fn brief(when: Drains) -> Option<String> {
     words(when, "in ", 1)
 }
 
-/// A line: `done in 3 s`, `falling behind`.
+/// Formats the time to catch up as a line of its own: `done in 3 s`, `falling behind`. `None` if there is no lag.
 pub fn line(when: Drains) -> Option<String> {
     words(when, "done in ", 2)
 }
@@ -26,7 +26,7 @@ fn words(when: Drains, before: &str, length: usize) -> Option<String> {
     }
 }
 
-/// A part of a sentence: `lag 412, catches up in 3 s`, `lag 412, never catches up: …`.
+/// Describes a lag as part of a sentence: `lag 412, catches up in 3 s`, `lag 412, never catches up: …`.
 pub fn said(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
@@ -51,12 +51,12 @@ fn never(why: NeverWhy) -> [&'static str; 4] {
     }
 }
 
-/// The end of a sentence that begins with `never catches up:`.
+/// Returns why a lag never drains, as the clause that follows `never catches up:`.
 pub fn reason(why: NeverWhy) -> &'static str {
     never(why)[3]
 }
 
-/// The longest of several: what a consumer or the group waits for.
+/// Returns the longest of several drain times, which is when a consumer or the group has caught up.
 pub fn last(drains: impl Iterator<Item = Drains>) -> Drains {
     drains.fold(Drains::Empty, |last, when| match (last, when) {
         (Drains::Never(_), _) | (_, Drains::Empty) => last,

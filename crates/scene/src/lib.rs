@@ -1,7 +1,7 @@
-//! What the page shows of a run, as plain data: rows, rectangles and labels. Each of the [`views`] has a module with its
-//! name on the screen. Most of them make a [`drawing`]. The app turns the others into tables.
+//! The view model of a run, as plain data: rows, rectangles and labels. Each of the [`views`] has a module named after
+//! its title on the screen. Most of them make a [`drawing`]. The app turns the others into tables.
 //!
-//! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
+//! **Invariant:** nothing here depends on a browser, or decides anything about Kafka.
 
 mod alerts;
 pub mod choices;

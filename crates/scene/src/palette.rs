@@ -1,4 +1,4 @@
-//! A key has one colour and one letter, everywhere on the page.
+//! Gives each record key one colour and one letter, which the whole page uses.
 
 use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
@@ -11,23 +11,23 @@ use std::collections::BTreeSet;
 /// The subject of the records that a real client sends without a key.
 const NO_KEY: &str = "(no key)";
 
-/// Colours and letters of keys by their place in the workload: the first key is orange.
+/// The colours and letters of record keys, assigned by their index in the workload. The first key is orange.
 #[derive(Debug, Clone, Default)]
 pub struct Palette {
     texts: Dictionary,
-    /// By the index in the dictionary; `None` for keys outside of the workload.
+    /// The label and colour of each key, by its index in the dictionary; `None` for keys outside the workload.
     ranks: Vec<Option<(Box<str>, Colour)>>,
     story: Vec<KeyId>,
     pub(crate) keyless: KeylessRecords,
 }
 
 impl Palette {
-    /// Keys outside of the workload are neutral, and have the first two letters of their text.
+    /// Assigns colours and letters to `keys`. Other keys get a neutral colour and the first two letters of their text.
     pub fn new(texts: &Dictionary, keys: &[KeyId]) -> Self {
         Self::with_story(texts, keys, Vec::new())
     }
 
-    /// The palette of a run. The keys that its lesson speaks of get the first colours.
+    /// Creates the palette of a run. The keys that its lesson highlights get the first colours.
     pub fn from_run(run: &Run) -> Self {
         let (texts, keys) = (run.world().dictionary(), run.focus().known_keys());
         let pointers = run.scenario().steps.iter().flat_map(|step| &step.highlight);
@@ -64,7 +64,7 @@ impl Palette {
         }
     }
 
-    /// The keys that the lesson speaks of, the most frequent first.
+    /// The keys that the lesson highlights, the most frequent first.
     pub fn story(&self) -> &[KeyId] {
         &self.story
     }
@@ -77,7 +77,8 @@ impl Palette {
         }
     }
 
-    /// The look of a record. One without a key has no letter, but keeps the colour of its subject.
+    /// Returns the letters and colour of a record. A record without a key has no letters, but keeps the colour of its
+    /// subject.
     pub fn record_mark(&self, record: RecordId) -> KeyMark {
         let mut mark = self.mark(record.0);
         if self.keyless.contains(record) {
@@ -95,19 +96,20 @@ impl Palette {
         }
     }
 
-    /// Neutral for a key outside of the workload.
+    /// Returns the colour of a key, which is neutral for a key outside the workload.
     pub fn colour(&self, key: KeyId) -> Colour {
         self.rank(key)
             .and_then(Option::as_ref)
             .map_or(Colour::NONE, |(_, colour)| *colour)
     }
 
-    /// A subject keeps its look with a salt, and with the name of a source.
+    /// Looks up the label and colour of a key. A salt or the name of a source in the key is ignored, so a subject
+    /// always looks the same.
     fn rank(&self, key: KeyId) -> Option<&Option<(Box<str>, Colour)>> {
         self.ranks.get(self.texts.plain(key).index())
     }
 
-    /// The whole key; `?` for one that is newer than this palette.
+    /// Returns the full text of a key, or `?` if the key is newer than this palette.
     pub fn text(&self, key: KeyId) -> &str {
         if key.index() < self.ranks.len() {
             self.texts.key_text(key)
@@ -124,9 +126,9 @@ impl PartialEq for Palette {
     }
 }
 
-/// A label for each key: the first of its own that no earlier key has, or else the next free one of `A` to `Z`. So a key
-/// that is added never renames another one. A key that ends in a small number counts through the alphabet, so `cart-3`
-/// is `C`. Any other key has its initials.
+/// Returns a unique label for each key: its first candidate that no earlier key has, or else the next free one of `A`
+/// to `Z`. So adding a key never relabels another. A small number at the end of a key selects a letter of the alphabet,
+/// so `cart-3` is `C`. A key without a number uses its initials.
 fn labels(keys: &[&str]) -> Vec<String> {
     let (mut taken, mut spare) = (BTreeSet::new(), (0..).map(letters));
     let label = |key: &&str| {
@@ -148,7 +150,7 @@ fn initials(key: &str, count: usize) -> Option<String> {
     (!first.is_empty() && first.chars().all(char::is_alphabetic)).then(|| capitalised(&first))
 }
 
-/// The look of the key with that rank, from 0, as in a run of its own.
+/// Returns the default letters and colour of the key with this rank, counted from 0.
 pub fn mark_of_rank(rank: usize) -> KeyMark {
     KeyMark {
         letters: letters(rank),
@@ -156,7 +158,7 @@ pub fn mark_of_rank(rank: usize) -> KeyMark {
     }
 }
 
-/// A … Z, AA … ZZ, AAA …
+/// Converts a rank, counted from 0, to letters: A … Z, AA … ZZ, AAA …
 fn letters(rank: usize) -> String {
     let mut label = Vec::new();
     let mut rest = rank + 1;
@@ -167,7 +169,8 @@ fn letters(rank: usize) -> String {
     label.iter().rev().map(|letter| char::from(*letter)).collect()
 }
 
-/// At most two letters from the start of a text. A text that starts otherwise has none, such as a number or JSON.
+/// Returns up to two leading letters of `text`. Empty if the text does not start with a letter, such as a number or
+/// JSON.
 fn first_letters(text: &str) -> &str {
     let letters = text.chars().take(2).take_while(|letter| letter.is_alphabetic());
     &text[..letters.map(char::len_utf8).sum()]
@@ -185,7 +188,7 @@ pub(crate) fn tile_id((subject, sequence): RecordId, copy: u16) -> TileId {
 /// The subject of a tile that stands for several records.
 pub(crate) const NO_RECORD: u32 = u32::MAX;
 
-/// The record that a tile stands for; `None` for several, and for a key that a person has typed.
+/// Returns the record that a tile represents. `None` if it represents several records, or a key that the user typed.
 pub fn record_of(tile: &Tile) -> Option<RecordId> {
     let is_one = tile.id.subject != NO_RECORD && tile.look != RecordLook::Typed;
     let subject = is_one.then(|| KeyId::from_index(tile.id.subject))??;
@@ -202,7 +205,7 @@ pub struct RecordMark {
 }
 
 impl RecordMark {
-    /// `sequence` is its number within the subject, from 1.
+    /// Creates the list entry of a record. `sequence` is the record's number within its subject, from 1.
     pub fn new(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
             key: palette.record_mark((subject, sequence)),

@@ -5,7 +5,7 @@ use partitura_engine::client::consumer::Protocol;
 use partitura_engine::sim::World;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
-/// The required ACLs of the setup, and then those that only consumers from the console have brought with them.
+/// Returns the ACLs that the setup requires, followed by any others that consumers started from the console need.
 pub(crate) fn needed(world: &World) -> Vec<Acl> {
     let mut all = world.setup().required_acls();
     for acl in (1..=world.consumer_count() as u8).flat_map(|number| of_consumer(number, world)) {
@@ -16,8 +16,8 @@ pub(crate) fn needed(world: &World) -> Vec<Acl> {
     all
 }
 
-/// The permissions of one consumer with a user, without those of its application. Any member of a classic group can
-/// become its leader, and then must describe the topics of all members.
+/// Returns the ACLs that a consumer needs, excluding those of its application; empty if it is gone or has no user. Any
+/// member of a classic group can become its leader, and must then describe the topics of all members.
 pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
     let is_there = |number: u8| world.is_there(NodeId::Consumer(number));
     let consumer = world.consumer(number).filter(|_| is_there(number));

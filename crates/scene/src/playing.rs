@@ -1,4 +1,4 @@
-//! For tests: opens runs and lessons at a moment.
+//! Test helpers that open runs and lessons at a given virtual time.
 
 use partitura_engine::base::Micros;
 use partitura_lesson::Step;
@@ -7,12 +7,12 @@ use partitura_run::intent::Intent;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
 
-/// The room for the picture in a window of 1440 × 900.
+/// The size of the picture in a window of 1440 × 900, in CSS pixels.
 pub(crate) const WIDE: (f64, f64) = (1050.0, 600.0);
-/// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844, and on a slide.
+/// The sizes of the picture, in CSS pixels, in windows of 1440 × 900, 1280 × 720 and 390 × 844, and on a slide.
 pub(crate) const SIZES: [(f64, f64); 4] = [WIDE, (890.0, 430.0), (390.0, 320.0), (700.0, 270.0)];
 
-/// The run of a link, outside of its lesson.
+/// Opens the run of `link` outside lesson mode, and seeks to `at_us`.
 pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
     let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
     assert_eq!(problems, []);

@@ -3,7 +3,8 @@
 use partitura_engine::sim::{Command, Focus};
 use partitura_format::two_digits_rounded;
 
-/// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
+/// Returns the highest produce rate of the scenario in records per second, or the current rate if that is higher. This
+/// keeps the scales stable during playback.
 pub(crate) fn usual_rate(world: Focus) -> f64 {
     let later = world
         .setup()
@@ -16,7 +17,7 @@ pub(crate) fn usual_rate(world: Focus) -> f64 {
     rates.max().unwrap_or(0).into()
 }
 
-/// `600/s`. It has two significant digits, because it is a measurement.
+/// Formats a rate, such as `600/s`. It is rounded to two significant digits, because it is a measurement.
 pub(crate) fn rate_text(per_s: f64) -> String {
     two_digits_rounded(per_s) + "/s"
 }

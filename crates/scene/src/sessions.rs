@@ -6,15 +6,15 @@ use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::{CutView, Focus};
 
-/// One broker's session now.
+/// The current state of one broker's session with the active controller.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Session {
     pub(crate) state: SessionState,
-    /// What is left of `broker.session.timeout.ms`.
+    /// The time that is left of `broker.session.timeout.ms`.
     pub(crate) left_us: Micros,
     /// The share of `broker.session.timeout.ms` that is left, from 0 to 1.
     pub(crate) left: f64,
-    /// Time since it was last extended; `None` if it is not open.
+    /// The time since a heartbeat last extended the session; `None` if no session is open.
     pub(crate) silence_us: Option<Micros>,
     /// Whether the broker's heartbeats reach an active controller.
     pub(crate) is_heard: bool,
@@ -31,7 +31,8 @@ impl Session {
         let silence_us = heard_us.map(|heard_us| view.now_us.saturating_sub(heard_us));
         let (setup, runs) = (world.setup(), ProcessStatus::from(broker.process).runs());
         let timeout_us = setup.controller.broker_session_timeout_us;
-        // The controller looks at the sessions eight times in a timeout, so an empty ring can wait for a moment.
+        // The controller checks the sessions eight times per timeout, so a session can reach 0 shortly before its
+        // broker is fenced.
         let left_us = silence_us.map_or(0, |silence| timeout_us.saturating_sub(silence));
         let is_late = silence_us.is_some_and(|silence| silence > setup.broker.heartbeat_interval_us * 3 / 2);
         let reaches = |number| !is_cut(view, broker.id.into(), NodeId::Controller(number));

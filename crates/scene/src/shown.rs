@@ -1,4 +1,4 @@
-//! One run at one moment, as all views and panels start from it.
+//! A snapshot of one run at one moment, which all views and panels draw from.
 
 use crate::details::ShownDetails;
 use crate::failover::hold_back_new_leaders;
@@ -18,40 +18,40 @@ use std::borrow::Cow;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// One run at one moment. A part that has not changed keeps its pointer, so that it is not drawn again.
+/// A snapshot of one run at one moment. An unchanged part keeps its `Rc`, so that it is not redrawn.
 #[derive(Clone, Default)]
 pub struct ShownRun {
     /// The brokers, with the topic and the group that are shown.
     pub view: Rc<ClusterView>,
-    /// What is wrong now with the topic, the group and the cluster.
+    /// The current symptoms of the topic, the group and the cluster.
     pub symptoms: Rc<Symptoms>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
-    /// When the lag of each partition is gone, as far as that is known.
+    /// The expected time until each partition's lag is drained, as far as it is known.
     pub drains: Rc<[Drain]>,
-    /// What the open step points at.
+    /// The elements that the current lesson step highlights.
     pub pointed: Rc<Pointed>,
     /// The details that the open step draws.
     pub details: ShownDetails,
-    /// What the lesson calls no fault now. No view draws it in red.
+    /// The symptoms that the lesson currently treats as intended. No view draws them in red.
     pub intended: IntendedSymptoms,
-    /// Whether a question is open.
+    /// Whether a lesson question is waiting for an answer.
     is_asking: bool,
-    /// The symptoms of the other topics and groups that a view has asked for.
+    /// A cache of the symptoms of other topics and groups, filled when a view requests them.
     other_symptoms: RefCell<ShortMap<(usize, usize), OtherSymptoms>>,
-    /// What the palette was made for: the run, the number of its texts, and the keys.
+    /// The cache key of the palette: the run's number, the number of keys in its dictionary, and its known keys.
     made_for: (u64, usize, Vec<KeyId>),
 }
 
-/// The symptoms of a topic and a group that are not shown, and their moment.
+/// The cached symptoms of a topic and group that are not shown, with the time at which they were computed.
 type OtherSymptoms = (Micros, Rc<Symptoms>);
 
-/// While the run plays, the symptoms of other topics and groups are kept for this long. Each needs a snapshot.
+/// How long the symptoms of other topics and groups are cached during playback. Computing them takes a snapshot each.
 const OTHER_SYMPTOMS_US: Micros = 500_000;
 
 impl ShownRun {
-    /// The current moment of one side, with the parts of `before` that still hold. Without `may_point`, the open step
-    /// points at nothing.
+    /// Takes a snapshot of the run on `side`, reusing the unchanged parts of `before`. If `may_point` is false, the
+    /// current lesson step highlights nothing.
     pub fn from_playback(playback: &Playback, side: Side, may_point: bool, before: &Self) -> Self {
         let run = playback.runs().or_left(side);
         let world = run.focus();
@@ -62,7 +62,7 @@ impl ShownRun {
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());
-        // What a step points at is in its own topic.
+        // A step's highlights apply only to the step's own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let drafted = playback.drafted_step();
         let highlight = step.map(|step| &step.highlight).or(drafted.map(|step| &step.highlight));
@@ -113,7 +113,8 @@ impl ShownRun {
         intended_symptom_ink(symptom, self.intended)
     }
 
-    /// The symptoms that a view names in words: none while a question is open, because they could be its answer.
+    /// Returns the symptoms that a view may label. Empty while a lesson question is open, because they could reveal the
+    /// answer.
     pub fn marked_symptoms(&self) -> Rc<Symptoms> {
         if self.is_asking {
             Rc::default()
@@ -122,7 +123,7 @@ impl ShownRun {
         }
     }
 
-    /// The marked symptoms of any topic and group of the run. They are computed on first use.
+    /// Returns the symptoms that a view may label for the topic and group of `other`. They are computed on first use.
     pub fn marked_symptoms_of(&self, run: &Run, other: Focus) -> Rc<Symptoms> {
         let (shown, key) = (run.focus(), (other.topic, other.group));
         if self.is_asking || key == (shown.topic, shown.group) {
@@ -133,7 +134,8 @@ impl ShownRun {
         self.other_symptoms.borrow_mut().or_insert_with(key, compute).1.clone()
     }
 
-    /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.
+    /// Returns the cluster view for the run's own group. The field `view` may show the group of a retry topic instead,
+    /// for the picture of the brokers.
     pub fn own_view(&self, run: &Run) -> Rc<ClusterView> {
         if self.view.group.id == run.focus().group().name() {
             self.view.clone()

@@ -1,4 +1,4 @@
-//! The things of the pictures. One name serves what is clicked, focused or marked.
+//! Identifies the elements of a picture, for clicks, keyboard focus and highlights alike.
 
 use crate::palette::Palette;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, PartitionId, System};
@@ -6,7 +6,7 @@ use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RecordId;
 
-/// A thing in a picture. Partitions are given by their index in the shown topic.
+/// An element of a picture. Partitions are given by their index in the shown topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Target {
     /// A partition with all its replicas.
@@ -21,11 +21,11 @@ pub enum Target {
     HighWatermark(u16),
     /// The entry at that offset of that partition.
     Offset(u16, Offset),
-    /// The files of a copy, in any topic.
+    /// The log files of a replica, in any topic.
     Files(PartitionId, BrokerId),
     /// All producers of the shown topic.
     Producers,
-    /// How the last key found its partition.
+    /// The explanation of how the last key was mapped to its partition.
     Computation,
     /// A controller with a process of its own.
     Controller(u8),
@@ -37,24 +37,24 @@ pub enum Target {
     Key(KeyId),
     /// A record, wherever it is.
     Record(RecordId),
-    /// A part around Kafka, and the view that shows more of it.
+    /// A part of the system around Kafka, and the view that shows it in detail.
     System(SystemPart, Option<ViewId>),
-    /// A right that a client needs, by its place among those of all clients.
+    /// A permission that a client needs, by its index among the permissions of all clients.
     Right(u16),
     /// An alert or a rebalance, by the event that began it.
     Cause(EventId),
     /// The steps inside the hash function.
     HashSteps,
-    /// The partitions that have no row.
+    /// The partitions that do not fit into the picture.
     MorePartitions,
 }
 
-/// A part of a drawing that has a menu, and is no broker or client.
+/// A part of a drawing that has a menu, other than a single broker or client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SystemPart {
     /// A system around Kafka.
     System(System),
-    /// A region with all that it has.
+    /// A whole region.
     Region(Region),
     /// All brokers.
     Brokers,
@@ -63,7 +63,7 @@ pub enum SystemPart {
 }
 
 impl Target {
-    /// The partition that it belongs to.
+    /// Returns the index of the partition that the target belongs to, if any.
     pub fn partition(self) -> Option<u16> {
         match self {
             Self::Partition(index) | Self::Leader(index) | Self::HighWatermark(index) => Some(index),
@@ -72,8 +72,8 @@ impl Target {
         }
     }
 
-    /// The target's name as a lesson writes it, in the one plain form: `partition 3` also stands for `partition of
-    /// ad-1`. A broker has its place among the brokers in it, and not its id. `None` for a thing that no step can mark.
+    /// Returns the target's canonical name in lesson files: `partition 3` also stands for `partition of ad-1`. A broker
+    /// is named by its index among the brokers, not by its id. `None` for a target that no step can highlight.
     pub fn mark_name(self, palette: &Palette) -> Option<String> {
         Some(match self {
             Self::Partition(index) => format!("partition {index}"),

@@ -1,4 +1,5 @@
-//! The bar of topics. If there are many, the worst ones have a button, and the rest is summed up.
+//! The bar of topics. If there are many topics, only those with the worst symptoms get a button, and the rest are
+//! summarised.
 
 use crate::shown::ShownRun;
 use crate::symptom_marks::SymptomMark;
@@ -7,25 +8,26 @@ use partitura_format::{counted, shortened, shortened_among};
 use partitura_run::Run;
 use tiny_sort::stable::sort_by_key;
 
-/// The most buttons. With more topics, one place goes to the list of the others.
+/// The maximum number of buttons. If there are more topics, the last slot opens the list of the others.
 const MAX_BUTTONS: usize = 5;
 /// About this many characters fit on a button.
 const LABEL: usize = 18;
 
-/// A topic, and how it is doing.
+/// A topic in the bar of topics, with its worst symptom.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopicEntry {
-    /// As Kafka knows it.
+    /// The topic's full name.
     pub name: String,
-    /// The name on its button. It is cut if the button would hide the part that differs.
+    /// The name on the topic's button. It is shortened if the button would otherwise hide the part that tells it from
+    /// other topics.
     pub label: String,
-    /// Whether a framework keeps its own data in it.
+    /// Whether a framework, such as Connect, keeps its own data in the topic.
     is_internal: bool,
-    /// Whether the page shows it.
+    /// Whether this is the topic that the page shows.
     pub is_shown: bool,
     /// The topic's worst symptom.
     pub mark: Option<SymptomMark>,
-    /// `3 partitions`.
+    /// The partition count as text, such as `3 partitions`.
     pub size: String,
 }
 
@@ -34,12 +36,13 @@ pub struct TopicEntry {
 pub struct TopicBar {
     /// The topics that have a button. The shown topic always has one.
     pub buttons: Vec<TopicEntry>,
-    /// The rest, the worst first.
+    /// The topics without a button, the worst symptom first.
     pub others: Vec<TopicEntry>,
 }
 
 impl TopicBar {
-    /// Few topics keep the order of the setup. Of many, the worst come first. Those of frameworks come last.
+    /// Orders the topics as in the setup, or by their worst symptom if there are too many for the buttons. The internal
+    /// topics of frameworks come last.
     pub fn new(run: &Run, shown_run: &ShownRun) -> Self {
         let (shown, names) = (run.focus(), run.world().setup().names(Scope::Topic));
         let entries = shown.topics().map(|topic| {
@@ -76,7 +79,7 @@ impl TopicBar {
         Self { buttons, others }
     }
 
-    /// `8 more topics, 2 in trouble`; `None` if all have a button.
+    /// Summarises the topics without a button: `8 more topics, 2 in trouble`. `None` if there are none.
     pub fn summary(&self) -> Option<String> {
         let more = counted(self.others.len() as u64, "more topic");
         match self.others.iter().filter(|entry| entry.mark.is_some()).count() {

@@ -1,24 +1,24 @@
-//! A few words in a frame.
+//! A badge: a short label in a rounded frame.
 
 use crate::{Ink, Point, Rect, Shape, text_at};
 
-/// A few words in a frame of their colour: an office, a state, a symptom.
+/// A short label in a rounded frame of the same colour, which shows a role, a state or a symptom.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Badge {
-    /// The badge's words.
     pub text: String,
-    /// The colour of the words and of the frame.
+    /// The colour of the text and of the frame.
     pub ink: Ink,
-    /// A filled one stands out.
+    /// Whether the badge is filled with its colour, to stand out.
     pub is_filled: bool,
 }
 
 impl Badge {
-    /// The height of each frame.
+    /// The height of a badge, in pixels.
     pub const HEIGHT: f64 = 17.0;
     const SIZE: f64 = 11.0;
 
-    /// One that is not filled.
+    /// Creates a badge that is not filled.
     pub fn new(text: impl Into<String>, ink: Ink) -> Self {
         Self {
             text: text.into(),
@@ -27,17 +27,17 @@ impl Badge {
         }
     }
 
-    /// The width of its frame.
+    /// The width of the badge's frame, in pixels.
     pub fn width(&self) -> f64 {
         text_at(0.0, 0.0, Self::SIZE, &self.text).strong().width() + 9.0
     }
 
-    /// The badge's frame, which begins at that point and is centred on its height.
+    /// Returns the badge's bounding box. `left` is the middle of its left edge.
     pub fn frame(&self, left: Point) -> Rect {
         Rect::new(left.x, left.y - Self::HEIGHT / 2.0, self.width(), Self::HEIGHT)
     }
 
-    /// The badge's shapes in the same place.
+    /// Draws the badge's frame and text. `left` is the middle of its left edge.
     pub fn shapes(&self, left: Point) -> [Shape; 2] {
         let frame = self.frame(left);
         let (ground, letters) = if self.is_filled {

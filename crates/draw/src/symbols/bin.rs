@@ -1,8 +1,8 @@
-//! The bin for records that no one will process any more.
+//! The waste bin symbol, for records that will never be processed.
 
 use crate::{Ink, PathData, Rect, Shape};
 
-/// A bin with an open lid, which fills the rectangle. Its can begins at a quarter of the height.
+/// Draws a waste bin with an open lid that fills `rect`. The can starts a quarter of the way down.
 pub fn bin(rect: Rect, ink: Ink) -> [Shape; 3] {
     let pen = (0.06 * rect.w.min(rect.h)).clamp(1.2, 2.6);
     let can = [(0.04, 0.25), (0.14, 1.0), (0.86, 1.0), (0.96, 0.25), (0.04, 0.25)];

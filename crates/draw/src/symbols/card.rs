@@ -1,11 +1,12 @@
-//! The box of a process.
+//! The card: a rounded box that represents a process.
 
 use super::cross_symbol;
 use crate::{Ink, Point, Rect, Shape};
 
 const CORNER: f64 = 11.0;
 
-/// The box of a process or of a part. Its symptom colours its edge.
+/// Draws the box of a process or of a component of a design. `symptom` colours the border. If `is_down`, the box is red
+/// and dashed.
 pub fn card(rect: Rect, is_down: bool, symptom: Option<Ink>) -> Vec<Shape> {
     if is_down {
         return dead_card(rect, Ink::Bad);
@@ -14,7 +15,7 @@ pub fn card(rect: Rect, is_down: bool, symptom: Option<Ink>) -> Vec<Shape> {
     vec![Ink::Panel.fill().edged(edge, width).rect(rect, CORNER)]
 }
 
-/// The box of a process that does not run: tinted and dashed. In red it has a cross on its corner, too.
+/// Draws the tinted, dashed box of a process that is not running. With `Ink::Bad`, it also gets a cross on its corner.
 pub fn dead_card(rect: Rect, ink: Ink) -> Vec<Shape> {
     let mut shapes = vec![
         Ink::Paper.fill().rect(rect, CORNER),
@@ -28,7 +29,7 @@ pub fn dead_card(rect: Rect, ink: Ink) -> Vec<Shape> {
     shapes
 }
 
-/// The place of a process that has nothing to do, or has left in good order.
+/// Draws the empty, dashed box of a process that is idle or has shut down cleanly.
 pub fn empty_card(rect: Rect) -> Shape {
     Ink::Paper.fill().edged(Ink::Edge, 1.0).dashed().rect(rect, CORNER)
 }

@@ -1,9 +1,9 @@
-//! A consumer: a person in a ring. The ring shows how much of its time it works.
+//! The symbol of a consumer: a person in a ring. The ring shows the fraction of time that the consumer is busy.
 
 use crate::{Ink, PathData, Point, Shape, around, text_at};
 use std::f64::consts::TAU;
 
-/// How a consumer is doing.
+/// The status of a consumer, as its symbol shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mood {
     /// The consumer reads its partitions.
@@ -12,38 +12,38 @@ pub enum Mood {
     Spare,
     /// The consumer waits for its group.
     Waits,
-    /// The consumer's process is there, but does not poll.
+    /// The consumer's process is alive, but does not poll.
     Hangs,
-    /// The consumer has ended in good order.
+    /// The consumer has shut down cleanly.
     Closed,
     /// The consumer's process was killed.
     Crashed,
 }
 
-/// A smaller ring has room for the number or for the person, and not for both.
+/// The smallest ring radius, in pixels, that has space for both the person and the consumer's number.
 const ROOMY: f64 = 12.0;
 
-/// What the symbol of a consumer shows.
+/// The symbol of a consumer, with its number, status and utilisation.
 #[derive(Debug, Clone, Copy, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Consumer {
-    /// `None` for a group, and for one without a number.
+    /// The consumer's number. `None` if the symbol represents a group, or a consumer without a number.
     pub number: Option<u8>,
-    /// How it is doing.
     pub mood: Mood,
-    /// The consumer needs more time for a record than the others. A snail takes the place of the person.
+    /// Whether the consumer needs more time per record than the others. A snail then replaces the person.
     pub is_slow: bool,
-    /// The share of the ring that is full, from 0 to 1; `None` if there is nothing to measure.
+    /// The consumer's utilisation, from 0 to 1, which fills the ring. `None` if there is nothing to measure.
     pub busy: Option<f64>,
-    /// Whether that is nearly all of its time.
+    /// Whether the consumer is busy nearly all the time.
     pub is_hot: bool,
-    /// The share of a timeout that is left. It takes the place of `busy`.
+    /// The remaining fraction of a running timeout, from 0 to 1. If set, the ring shows it instead of `busy`.
     pub timeout: Option<f64>,
-    /// The colour of its worst symptom.
+    /// The colour of the consumer's worst symptom, if it has any.
     pub symptom: Option<Ink>,
 }
 
 impl Consumer {
-    /// One without a number, a measure or a symptom.
+    /// Creates a consumer symbol without a number, a utilisation or a symptom.
     pub fn new(mood: Mood) -> Self {
         Self {
             number: None,
@@ -56,7 +56,7 @@ impl Consumer {
         }
     }
 
-    /// The colour of its ring.
+    /// The colour of the consumer's ring, which depends on its status and symptom.
     pub fn ink(&self) -> Ink {
         match (self.mood, self.symptom) {
             (Mood::Crashed, _) => Ink::Bad,
@@ -75,7 +75,7 @@ impl Consumer {
         shapes
     }
 
-    /// The consumer's symbol while it works on one record. `done` is the finished share, from 0 to 1.
+    /// Draws the consumer while it processes one record. The ring shows the progress `done`, from 0 to 1.
     pub fn at_work(&self, centre: Point, radius: f64, done: f64) -> Vec<Shape> {
         let busy = Some(done);
         let mut shapes = Self { busy, ..*self }.ring(centre, radius, self.ink());

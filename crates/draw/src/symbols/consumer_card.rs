@@ -1,15 +1,15 @@
-//! A consumer on a card: its symbol, its name and its state, and room for the records that it has handled.
+//! The card of a consumer: its symbol, name and state, and space for the records that it has processed.
 
 use super::{Consumer, Mood, Workers, card, empty_card};
 use crate::{Ink, Point, Rect, Shape, text_at};
 use partitura_format::percent_rounded;
 
-/// The places on a card that fills the rectangle.
+/// The layout of a consumer's card that fills the given rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct CardPlaces(pub Rect);
 
 impl CardPlaces {
-    /// The centre and the radius of its dial.
+    /// Returns the centre and radius of the consumer's ring symbol on the card.
     pub fn dial(&self) -> (Point, f64) {
         let radius = (self.0.h / 2.0 - 7.0)
             .clamp((self.0.h / 2.0 - 2.0).min(8.5), 19.0)
@@ -18,24 +18,24 @@ impl CardPlaces {
         (Point::new(self.0.x + x, self.0.centre().y), radius)
     }
 
-    /// The room right of the dial.
+    /// Returns the left and right x of the space to the right of the consumer's symbol.
     pub fn room(&self) -> (f64, f64) {
         let (centre, radius) = self.dial();
         (centre.x + radius + 9.0, self.0.right() - 7.0)
     }
 
-    /// The places of that many workers, which take all the room.
+    /// Lays out `count` workers in all the space to the right of the consumer's symbol.
     pub fn workers(&self, count: usize) -> Workers {
         let (left, right) = self.room();
         Workers::new(Rect::new(left, self.0.y + 4.0, right - left, self.0.h - 8.0), count)
     }
 
-    /// Whether it has a line of text above its records.
+    /// Whether the card is large enough for a line of text above its records.
     pub fn has_two_rows(&self) -> bool {
         self.0.h >= 40.0 && self.0.w >= 110.0
     }
 
-    /// The room for its records, up to `right`.
+    /// Returns the bounds of the card's row of records, which ends at the x coordinate `right`.
     pub fn strip(&self, right: f64) -> Rect {
         let (height, y) = match self.has_two_rows() {
             true => (
@@ -53,21 +53,21 @@ impl CardPlaces {
     }
 }
 
-/// What the card of a consumer shows.
+/// The content of a consumer's card: its symbol, name and state.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConsumerCard {
-    /// Without a number, the card stands for several.
+    /// The consumer's symbol. If it has no number, the card represents several consumers.
     pub symbol: Consumer,
-    /// `Consumer 2`.
+    /// The display name, such as `Consumer 2`.
     pub name: String,
-    /// The consumer's state in words, unless it simply works.
+    /// A label for the consumer's state. `None` if it is working normally.
     pub notice: Option<String>,
-    /// What is left of the timeout in its symbol, in words.
+    /// The remaining time of the timeout that the symbol shows, as text.
     pub timeout: Option<String>,
 }
 
 impl ConsumerCard {
-    /// The card and the symbol, without any words.
+    /// Draws the card's box and the consumer's symbol, without the name and state.
     pub fn frame(&self, rect: Rect) -> Vec<Shape> {
         let mut shapes = match (self.symbol.mood, self.symbol.symptom) {
             (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
@@ -78,7 +78,7 @@ impl ConsumerCard {
         shapes
     }
 
-    /// The shapes, and the right edge of the room that is left for records.
+    /// Draws the whole card. Returns its shapes, and the x of the right edge of the space that is left for records.
     pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
         let (mut shapes, card, ink) = (self.frame(rect), CardPlaces(rect), self.symbol.ink());
         let percent = self.symbol.busy.map(|busy| {
@@ -99,7 +99,7 @@ impl ConsumerCard {
         if card.has_two_rows() {
             let y = rect.centre().y - 0.22 * rect.h;
             let name = text_at(left, y, 12.0, &self.name).strong();
-            // The dial has the number, too.
+            // The name is left out if it does not fit, because the symbol shows the consumer's number, too.
             let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
             let has_no_records = !has_records || self.symbol.mood == Mood::Crashed;
             match state(y) {
@@ -118,7 +118,7 @@ impl ConsumerCard {
         }
         let text = match self.symbol.number {
             None => Some(text_at(right, rect.centre().y, 11.5, &self.name).end()),
-            // The dial has a symbol in the place of the number.
+            // The ring shows a status icon instead of the number, so the text must carry the number.
             Some(number) if !matches!(self.symbol.mood, Mood::Works | Mood::Spare) => {
                 state(rect.centre().y).map(|state| {
                     let whole = format!("{number}: {}", state.text);

@@ -2,20 +2,20 @@
 
 use crate::{Ink, PathData, Point, Shape};
 
-/// Whether the wearer of a crown rules.
+/// The state of a leader or an active controller, which sets the look of its crown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Rule {
-    /// The wearer rules.
+    /// The node is the current leader.
     Rules,
-    /// The wearer should, but does not answer. Its crown is hollow and tilted.
+    /// The node is still the leader, but does not respond. Its crown is hollow and tilted.
     Toppled,
-    /// The wearer has ruled before.
+    /// The node was the leader earlier.
     Former,
-    /// The wearer has not heard that another one rules.
+    /// The node is a stale leader: it has not learned that another node leads.
     Claims,
 }
 
-/// A crown of that width.
+/// Draws a leader's crown that is `width` pixels wide, in the style for `rule`.
 pub fn crown(centre: Point, width: f64, rule: Rule) -> Shape {
     let pen = (0.08 * width).max(1.1);
     match rule {

@@ -1,14 +1,14 @@
-//! Discs that say how something has ended.
+//! Round icons that show an outcome: failed, succeeded, repeated or blocked.
 
 use crate::{Ink, PathData, Point, Shape, around};
 
-/// A disc with a cross: it has failed, or is refused.
+/// Draws a disc with a cross, the icon for a failure or a refusal.
 pub fn cross_symbol(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let cross = PathData::cross(centre, 0.38 * radius);
     [disc(centre, radius, ink), Ink::Paper.stroke(0.22 * radius).path(cross)]
 }
 
-/// A disc with a tick: it has succeeded.
+/// Draws a disc with a tick, the icon for success.
 pub fn tick_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let tick = PathData::lines(&[at(-0.45, 0.05), at(-0.12, 0.38), at(0.45, -0.32)]);
@@ -18,7 +18,7 @@ pub fn tick_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     ]
 }
 
-/// A disc with an arrow that turns back: it is done again.
+/// Draws a disc with a circular arrow, the icon for something that is repeated.
 pub fn again_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let (mut turn, x) = (PathData::arc(centre, 0.52 * radius, 0.75), centre.x - 0.52 * radius);
     let tip = Point::new(x, centre.y - 0.2 * radius);
@@ -29,7 +29,7 @@ pub fn again_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     ]
 }
 
-/// A disc with a bar: nothing gets through here.
+/// Draws a no-entry sign, the icon for a blocked path.
 pub fn no_entry_symbol(centre: Point, radius: f64) -> [Shape; 2] {
     let bar = around(centre, 1.24 * radius, 0.38 * radius);
     [disc(centre, radius, Ink::Bad), Ink::Paper.fill().rect(bar, 0.5)]

@@ -1,8 +1,8 @@
-//! A partition, and the marks in it.
+//! The lane of a partition, and its markers for position, committed offset and high watermark.
 
 use crate::{Ink, PathData, Point, Rect, Shape};
 
-/// The ground of a partition, or of one copy of it. Its symptom tints it.
+/// Draws the background of a partition or of one replica. `symptom` tints it.
 pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     let corner = (0.3 * rect.h).min(9.0);
     let ground = Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, corner);
@@ -15,7 +15,8 @@ pub fn lane(rect: Rect, symptom: Option<Ink>) -> Vec<Shape> {
     [ground].into_iter().chain(symptom.into_iter().flat_map(tint)).collect()
 }
 
-/// A reader's position: a line from `head` to `foot`, with a pointer at its head. It is dashed while nothing reads.
+/// Draws a consumer's position: a vertical line from `head` to `foot`, with a pointer at `head`. The line is dashed
+/// unless `is_read`.
 pub fn position_mark(x: f64, (head, foot): (f64, f64), is_read: bool) -> [Shape; 2] {
     let ink = if is_read { Ink::Text } else { Ink::Faint };
     let size = (0.11 * (foot - head).abs()).clamp(5.0, 7.5).copysign(foot - head);
@@ -31,7 +32,8 @@ pub fn commit_mark(x: f64, (top, bottom): (f64, f64)) -> [Shape; 2] {
     [Ink::Ok.stroke(2.0).path(line), Ink::Ok.fill().path(flag)]
 }
 
-/// The line up to which consumers may read. That of a follower does not count, and is thin.
+/// Draws a high watermark, the offset up to which consumers may read. `counts` is false for a follower's, which is
+/// drawn thin.
 pub fn watermark(x: f64, (top, bottom): (f64, f64), counts: bool) -> Shape {
     let paint = if counts {
         Ink::Ok.stroke(2.5)

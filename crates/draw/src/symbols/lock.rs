@@ -1,8 +1,8 @@
-//! What is closed, and what opens it.
+//! The padlock and key symbols.
 
 use crate::{Ink, Paint, PathData, Point, Shape, around};
 
-/// A padlock that is `size` high, and stands on `foot`.
+/// Draws a padlock that is `size` pixels high. `foot` is the middle of its bottom edge.
 pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
     let body = around(Point::new(foot.x, foot.y - 0.3 * size), 0.8 * size, 0.6 * size);
     let radius = 0.23 * size;
@@ -17,7 +17,7 @@ pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
     ]
 }
 
-/// The key of a door, whose ring has that centre and radius. Its blade reaches four radii to the right.
+/// Draws a door key whose ring has the given centre and radius. Its blade extends four radii to the right.
 pub fn door_key(centre: Point, radius: f64, pen: Paint) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let mut blade = PathData::lines(&[at(1.0, 0.0), at(4.0, 0.0), at(4.0, 1.0)]);

@@ -1,8 +1,8 @@
-//! A machine that serves.
+//! The symbol of a server.
 
 use crate::{Ink, Point, Shape, around};
 
-/// A stack of `count` machines that is `size` wide, and at most that high. Each has a light.
+/// Draws a stack of `count` servers, each with a status light. The stack is `size` pixels wide, and at most as high.
 pub fn machines(centre: Point, size: f64, count: u8, ink: Ink) -> Vec<Shape> {
     let (pitch, pen) = (size / f64::from(count.max(2)), (0.05 * size).clamp(1.2, 2.5));
     let one = |index: u8| {

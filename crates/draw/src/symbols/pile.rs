@@ -1,30 +1,31 @@
-//! A pile: records that wait in their order. Its length is their number. The first ones are tiles, and
-//! the others are pressed into a bar.
+//! A pile: a drawn backlog of records in order, whose length shows their number. The first records are tiles, and the
+//! rest are compressed into a bar.
 
 use crate::{Colour, Ink, PathData, Point, Rect, Shape};
 use std::collections::BTreeMap;
 
-/// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
-/// plays, so a pile that grows is seen to grow.
+/// The scale of a pile, which maps the number of waiting records to a length. All lanes share one scale that stays
+/// fixed while the run plays, so a growing backlog visibly grows.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Pile {
-    /// The number of records that have tiles.
+    /// The number of records at the front of the pile that are drawn as individual tiles.
     pub tiles: u64,
     pitch: f64,
-    /// The length that the bar comes near to, and the number of records that fills half of it.
+    /// The length in pixels that the bar approaches, and the number of records that fills half of that length.
     bar: (f64, f64),
 }
 
 impl Pile {
-    /// The most records that have tiles.
+    /// The maximum number of records in a pile that are drawn as individual tiles.
     pub const MAX_TILES: u64 = 9;
 
-    /// For a room of that length. `half_lag` records fill half of the bar.
+    /// Creates the scale for a pile that is at most `room` pixels long. `half_lag` records beyond the tiles fill half
+    /// of the bar.
     pub fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
         Self::with_tiles(0.3, room, tile_width, half_lag)
     }
 
-    /// The tiles take that share of the room.
+    /// Like `Pile::new`, but the tiles take up to the fraction `share` of the available length.
     pub fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
         let tiles = ((share * room / pitch) as u64).clamp(1, Self::MAX_TILES);
@@ -32,18 +33,20 @@ impl Pile {
         Self { tiles, pitch, bar }
     }
 
-    /// The length grows with each record, and never reaches the end of the lane.
+    /// Returns the length in pixels of a pile of `records`. It grows with each record, but never reaches the end of the
+    /// lane.
     pub fn length(&self, records: u64) -> f64 {
         let pressed = records.saturating_sub(self.tiles) as f64;
         records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)
     }
 
-    /// The distance from the front to the centre of the record that has that many in front of it.
+    /// Returns the distance in pixels from the front of the pile to the centre of a record that has `in_front` records
+    /// ahead of it.
     pub fn centre(&self, in_front: u64) -> f64 {
         self.length(in_front) + self.pitch / 2.0
     }
 
-    /// A grey bar for records that have no tiles.
+    /// Draws a backlog of `waiting` records as a plain grey bar, without tiles.
     pub fn plain(&self, waiting: u64, front: Point, heights: (f64, f64)) -> Vec<Shape> {
         self.drawn(
             [(0.0, self.length(waiting), Ink::Edge, false)].into_iter(),
@@ -52,9 +55,9 @@ impl Pile {
         )
     }
 
-    /// The bar behind the tiles. It widens from the first of the heights to the second. `again` records at its front
-    /// were processed before. Each of the `stripes` has the number of records in front of it, its colour, and whether it
-    /// is quiet.
+    /// Draws the bar behind the tiles, which widens from the first of `heights` to the second. The first `again`
+    /// records of the pile were processed before. Each of the `stripes` gives the number of records ahead of it, its
+    /// colour, and whether it is dimmed.
     pub fn pressed(
         &self,
         waiting: u64,
@@ -82,7 +85,8 @@ impl Pile {
         self.drawn(stretches, front, heights)
     }
 
-    /// Each stretch has its two distances from the front, its colour, and whether it is quiet.
+    /// Draws the bar from `stretches`. Each gives its start and end as distances from the front, its colour, and
+    /// whether it is dimmed.
     fn drawn(
         &self,
         stretches: impl Iterator<Item = (f64, f64, Ink, bool)>,
@@ -108,7 +112,7 @@ impl Pile {
     }
 }
 
-/// A bar of records that have no colours of their own.
+/// Draws a striped bar in one colour, for records whose key colours are not shown.
 pub fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
     let mut path = PathData::default();
     for stripe in 0..(rect.w / 5.0).ceil() as usize {

@@ -3,7 +3,8 @@
 use super::Stack;
 use crate::{Ink, PathData, Point, Rect, Shape};
 
-/// A paper plane that reaches `radius` to each side, and flies to the right. With a negative radius it flies to the left.
+/// Draws a producer as a paper plane that extends `radius` to each side and points right. With a negative radius it
+/// points left.
 pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let wing =
         |side: f64| PathData::metric(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed();
@@ -13,7 +14,8 @@ pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     ]
 }
 
-/// One for each producer, as far as they can be told apart in that room.
+/// Draws a paper plane for each of `count` producers, but at most 12, and no more than stay distinguishable within
+/// `room`.
 pub fn producers(room: Rect, count: usize) -> Vec<Shape> {
     let count = (count as u64).min(12).min((room.w * room.h / 220.0).max(1.0) as u64);
     let stack = Stack::fitting(room, count, 56.0).centred(count);

@@ -1,8 +1,8 @@
-//! Timeouts, and the session that heartbeats keep open.
+//! The symbols for timeouts, heartbeats and sessions.
 
 use crate::{Ink, PathData, Point, Shape, text_at};
 
-/// A ring of which that share is left, for a timeout.
+/// Draws a countdown ring for a timeout. `left` is the remaining fraction, from 0 to 1.
 pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
     let width = (0.3 * radius).max(2.0);
     // The round end of an empty arc would be a dot.
@@ -14,17 +14,18 @@ pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
 /// The state of a session.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SessionState {
-    /// Heartbeats extend it.
+    /// Heartbeats keep the session alive.
     Alive,
-    /// No heartbeat arrives, so its time runs out.
+    /// No heartbeats arrive, so the session timeout is running down.
     Expiring,
-    /// The session's time has run out.
+    /// The session has expired.
     Over,
-    /// There is no one to count its time.
+    /// No node is tracking the session's timeout.
     Unwatched,
 }
 
-/// A session as a ring of which that share is left. `countdown` takes the place of the broken heart.
+/// Draws a session as a countdown ring with the fraction `left` remaining, from 0 to 1. An expiring session shows the
+/// text `countdown`, or else a broken heart.
 pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, countdown: Option<&str>) -> Vec<Shape> {
     let ink = if state == SessionState::Alive {
         Ink::Ok
@@ -49,7 +50,7 @@ pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, count
     shapes
 }
 
-/// A heartbeat.
+/// Draws a heart, the symbol of a heartbeat.
 pub fn heart(centre: Point, width: f64) -> Shape {
     Ink::Ok.fill().edged(Ink::Paper, 1.0).path(heart_outline(centre, width))
 }

@@ -1,21 +1,21 @@
-//! A stack: records without an order, as squares of one size. Its area is their number.
+//! A stack: unordered records, drawn as equal squares so that the area shows their number.
 
 use crate::{PathData, Rect};
 
-/// The places of a stack. It grows row by row from the bottom of its room.
+/// The layout of a stack of equal squares, one per record. The stack grows row by row from the bottom of its bounds.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Stack {
     room: Rect,
-    /// The squares in a row.
+    /// The number of squares in a row, or in a column if `is_lying`.
     across: u64,
     /// The distance from one square to the next.
     pitch: f64,
-    /// The stack grows column by column from the right instead.
+    /// Whether the stack grows column by column from the right, instead of row by row from the bottom.
     is_lying: bool,
 }
 
 impl Stack {
-    /// With squares of about that side, which fill the width of the room.
+    /// Creates a stack whose squares are about `side` pixels wide and fill the width of `room`.
     pub fn with_side(room: Rect, side: f64) -> Self {
         let across = (room.w / side.min(room.h).max(1.0)).ceil().max(1.0);
         Self {
@@ -26,7 +26,7 @@ impl Stack {
         }
     }
 
-    /// With the largest squares of which `count` fit, up to the side `largest`.
+    /// Creates a stack with the largest squares of which `count` fit into `room`, up to a side of `largest` pixels.
     pub fn fitting(room: Rect, count: u64, largest: f64) -> Self {
         let pitch = |across: u64| {
             (room.w / across as f64)
@@ -42,10 +42,11 @@ impl Stack {
         }
     }
 
-    /// A stack with the largest squares that fit. It lies against the right edge of `room`, in front of something.
+    /// Creates a stack that grows leftwards from the right edge of `room`, with the largest squares of which `count`
+    /// fit, up to a side of `largest` pixels.
     pub fn lying(room: Rect, count: u64, largest: f64) -> Self {
         let turned = Self::fitting(Rect::new(0.0, 0.0, room.h, room.w), count, largest);
-        // As few rows as hold them, so that a low room has one line.
+        // Use as few rows as possible, so that shallow bounds get a single row.
         let across = count.div_ceil(((room.w / turned.pitch.max(0.1) + 1e-6) as u64).max(1));
         Self {
             room,
@@ -60,7 +61,7 @@ impl Stack {
         Self { room, ..self }
     }
 
-    /// Lifted, so that `count` squares are in the middle of its room.
+    /// Returns this stack moved up, so that `count` squares are vertically centred in its bounds.
     pub fn centred(self, count: u64) -> Self {
         let height = count.div_ceil(self.across) as f64 * self.pitch;
         let h = f64::midpoint(self.room.h, height);
@@ -73,7 +74,7 @@ impl Stack {
         self.across * ((depth / self.pitch.max(0.1) + 1e-6) as u64).max(1)
     }
 
-    /// The square with that number, from 0.
+    /// Returns the rectangle of the square with the zero-based index `number`.
     pub fn place(&self, number: u64) -> Rect {
         let (pitch, middle) = (self.pitch, self.room.centre());
         let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
@@ -85,7 +86,7 @@ impl Stack {
         Rect::new(x, y, pitch, pitch).inset(0.09 * pitch)
     }
 
-    /// The first `count` squares, as far as they fit.
+    /// Returns a path with the first `count` squares, or as many as fit.
     pub fn squares(&self, count: u64) -> PathData {
         let mut path = PathData::default();
         for index in (0..count.min(self.capacity())).map(|number| self.place(number)) {

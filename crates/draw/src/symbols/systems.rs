@@ -1,4 +1,4 @@
-//! The systems around Kafka.
+//! The symbols for Kafka Connect and databases.
 
 use super::cross_symbol;
 use crate::{Ink, PathData, Point, Rect, Shape, around};
@@ -18,7 +18,8 @@ pub fn plug(centre: Point, size: f64) -> PathData {
     path
 }
 
-/// The side of a cylinder from `top` down, and the whole cylinder with its lid. It bulges by `bow` above and below.
+/// Returns two paths for a database cylinder: its side from the y coordinate `top` down, and the same with its lid.
+/// Both ends curve by `bow` pixels.
 pub fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
     let mut side = PathData::default();
     side.add('M', &[body.x, top]).add('V', &[body.bottom()]);
@@ -30,7 +31,7 @@ pub fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
     [side, whole]
 }
 
-/// A database that fills the rectangle, and the free room on its side.
+/// Draws a database as a cylinder that fills `rect`. Returns the shapes, and the free space on the cylinder's side.
 pub fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
     let bow = (0.08 * rect.w).min(0.1 * rect.h).min(14.0);
     let body = Rect::new(rect.x, rect.y + bow, rect.w, rect.h - 2.0 * bow);

@@ -1,9 +1,9 @@
-//! The workers behind a consumer: a small person for each, beside the place for its record.
+//! The workers behind a consumer, each drawn as a small person beside a slot for its record.
 
 use super::consumer::person;
 use crate::{Ink, PathData, Point, Rect, Shape, around};
 
-/// The places of that many workers in a room.
+/// The grid layout of a consumer's workers within a rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Workers {
     room: Rect,
@@ -14,12 +14,13 @@ pub struct Workers {
 }
 
 impl Workers {
-    /// The height of a row, if there is room for it.
+    /// The maximum height of a row of workers, in pixels.
     pub const PITCH: f64 = 52.0;
-    /// A lower row has only room for the record.
+    /// The minimum row height, in pixels, at which a worker's person icon is drawn beside its record.
     const MIN_PERSON: f64 = 11.0;
 
-    /// Takes the number of columns with which they are largest. A single column has a line to each of them.
+    /// Lays out `count` workers in `room`. Uses one column if its rows are high enough, and otherwise the number of
+    /// columns that makes the workers largest.
     pub fn new(room: Rect, count: usize) -> Self {
         let pitch = |columns: usize| {
             let rows = count.div_ceil(columns) as f64;
@@ -35,7 +36,7 @@ impl Workers {
         }
     }
 
-    /// Where a worker has its record.
+    /// Returns the rectangle of the record that the worker with index `worker` processes.
     pub fn place(&self, worker: usize) -> Rect {
         let rows = self.count.div_ceil(self.columns);
         let (column, row) = (worker / rows, worker % rows);
@@ -44,7 +45,8 @@ impl Workers {
         around(Point::new(x, y), 0.74 * self.pitch, 0.84 * self.pitch)
     }
 
-    /// The workers without their records. `from` is the right edge of their consumer's ring.
+    /// Draws the workers without their records. In a single column, a line leads to each worker from `from`, the right
+    /// edge of their consumer's ring.
     pub fn shapes(&self, from: Point, is_busy: impl Fn(usize) -> bool) -> Vec<Shape> {
         let (mut shapes, mut lines) = (Vec::new(), [PathData::default(), PathData::default()]);
         for worker in (0..self.count).filter(|_| self.pitch >= Self::MIN_PERSON) {

@@ -1,6 +1,6 @@
-//! A record at its place. All pictures draw their records as tiles.
+//! The tile: a small box that represents one record. All pictures draw their records as tiles.
 //!
-//! **Invariant:** the colour and the letters of a tile are its key, and a number on it is its offset.
+//! **Invariant:** the colour and the letters of a tile show its key, and a number on it is its offset.
 
 mod outline;
 mod peg;
@@ -14,37 +14,37 @@ pub use shapes::{READ_OPACITY, draw_tiles};
 use crate::{KeyMark, Point, Rect};
 use std::iter::once;
 
-/// Tells the tiles of a picture apart. It is the same from one moment to the next.
+/// Identifies a tile within a picture. The id is stable over time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct TileId {
-    /// The number of the record's subject.
+    /// The id of the record's subject, the entity that the record is about.
     pub subject: u32,
-    /// The record's number within its subject.
+    /// The record's sequence number within its subject.
     pub sequence: u32,
-    /// Tells apart several tiles of one record, such as its row and its event.
+    /// Distinguishes several tiles of the same record, such as its database row and its event.
     pub copy: u16,
 }
 
 /// The state of a record, as its tile shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordLook {
-    /// Nothing is special about it.
+    /// The record is in no special state.
     Plain,
-    /// The record's reader has passed it, and it stays in its log.
+    /// The record has been consumed, and remains in its log.
     Read,
     /// The record is read, or was read, for the second time.
     Again,
-    /// The record was read after a later one.
+    /// The record was read out of order, after a later record.
     Late,
-    /// The record was committed, and never processed.
+    /// The record's offset was committed, but the record was never processed.
     Skipped,
     /// The record's last attempt has failed.
     Failed,
-    /// The record is in the dead letters.
+    /// The record is in the dead-letter topic.
     Dead,
-    /// A member of a share group holds it.
+    /// The share group member with this number has acquired the record.
     Acquired(u8),
-    /// Consumers may not read it yet: it is above the high watermark, or its transaction is open.
+    /// Consumers may not read the record yet: it is above the high watermark, or its transaction is open.
     Uncommitted,
     /// The record's transaction was aborted, or its log is about to drop it.
     Void,
@@ -52,67 +52,69 @@ pub enum RecordLook {
     Lost,
     /// The record has no value, and deletes its key.
     Tombstone,
-    /// The tile is no record, only a key.
+    /// The tile shows a key that the user has typed, not a record.
     Typed,
 }
 
-/// The name of a record of the story.
+/// The name of a highlighted record, one that the viewer should follow.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordTitle {
-    /// The text beside the record, unless it is empty.
+    /// The text shown beside the record. If it is empty, the record is highlighted without a callout.
     pub words: String,
-    /// Whether a step of the lesson has written the words.
+    /// Whether the text is a label that a lesson step has set.
     pub is_label: bool,
-    /// The record's place among the named records in the order of sending, from 1; `None` if it is the only one.
+    /// The record's rank among the named records, in the order of sending and from 1. `None` if it is the only one.
     pub rank: Option<usize>,
 }
 
-/// How far a tile has come. The picture numbers the stops, and knows the ways between them.
+/// The progress of a moving tile. Each picture numbers the stops that a record passes, and knows the routes between
+/// them.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Travel {
-    /// Where it is.
+    /// The number of the stop at which the tile is now.
     pub stop: usize,
-    /// An earlier stop, and how long ago it has left that, in milliseconds of wall time.
+    /// An earlier stop of the tile, and how long ago the tile left it, in milliseconds of wall-clock time.
     pub came: (usize, f64),
-    /// The points that it has passed, if its stops are the points of one route.
+    /// The points that the tile has passed, if its stops are the points of one route. Otherwise empty.
     pub route: Vec<Point>,
-    /// The tile has a long way, and little time for it.
+    /// Whether the tile must cover its route in less time than usual, as on its way to a retry topic.
     pub hurries: bool,
 }
 
-/// A record at its place.
+/// One record in a picture: a small box with the colour and letters of its key.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tile {
-    /// No other tile of the picture has it.
+    /// The tile's id, which is unique within the picture.
     pub id: TileId,
-    /// The tile's place.
+    /// The tile's position and size.
     pub rect: Rect,
     /// The tile's letters and its colour.
     pub mark: KeyMark,
-    /// The tile's offset. It stands below the letters, or in their place if the tile is too low for both.
+    /// The record's offset, shown below the letters, or instead of them if the tile is too low for both.
     pub offset: Option<u64>,
     /// The tile's state.
     pub look: RecordLook,
-    /// The tile is not of the story, and steps back.
+    /// Whether the tile is dimmed, because the picture highlights other records.
     pub is_quiet: bool,
-    /// The tile's name, if it is of the story.
+    /// The record's name, if the record is highlighted.
     pub title: Option<RecordTitle>,
-    /// The share of its wait that is left, from 0 to 1. It is a ring around it.
+    /// The remaining fraction of the record's wait, from 0 to 1, drawn as a ring around the tile.
     pub timer: Option<f64>,
-    /// The tile's fields. They stand out on the right of its place.
+    /// The record's fields, drawn as pegs that stick out of the right side of `rect`.
     pub pegs: Vec<Peg>,
-    /// The frame of its name, and the words that fit into it.
+    /// The frame of the callout with the record's name, and the text as shortened to fit.
     pub callout: Option<(Rect, String)>,
-    /// `None` if the eye cannot follow it. It is then at its place at once.
+    /// The tile's progress along its route. `None` if the tile is not animated, and appears at its position at once.
     pub travel: Option<Travel>,
-    /// The batch in which it waits. The tiles of a batch lie on top of each other, and set off one after the other.
+    /// The batch in which the record waits. The tiles of a batch lie on top of each other, and set off one after the
+    /// other.
     pub batch: Option<u16>,
-    /// The tile has no place of its own, and vanishes into the bar of a pile.
+    /// Whether the tile has no position of its own, and disappears into the bar of a pile when it arrives.
     pub merges: bool,
 }
 
 impl Tile {
-    /// A plain tile that fills the rectangle. It glides when its place changes.
+    /// Creates a plain tile that fills `rect`. The tile glides when its position changes.
     pub fn new(id: TileId, mark: KeyMark, rect: Rect) -> Self {
         Self {
             id,
@@ -131,7 +133,7 @@ impl Tile {
         }
     }
 
-    /// With a frame, as a record of the story. Words that are not empty stand beside it, and travel with it.
+    /// Highlights the tile with a frame. Unless `words` is empty, it is shown beside the tile and moves with it.
     pub fn named(mut self, words: String) -> Self {
         self.is_quiet = false;
         self.title = Some(RecordTitle {
@@ -142,23 +144,23 @@ impl Tile {
         self
     }
 
-    /// Without the words beside it, for a further copy of a named record.
+    /// Removes the text beside the tile but keeps its highlight, for an additional tile of a named record.
     pub fn without_name(mut self) -> Self {
         self.title.iter_mut().for_each(|title| title.words.clear());
         self
     }
 
-    /// Makes the tile step back, if the condition holds.
+    /// Sets whether the tile is dimmed.
     pub fn quiet_if(self, is_quiet: bool) -> Self {
         Self { is_quiet, ..self }
     }
 
-    /// In that state.
+    /// Sets the record state that the tile shows.
     pub fn looking(self, look: RecordLook) -> Self {
         Self { look, ..self }
     }
 
-    /// With this text in place of the letter of its key, if it fits: `Anna: Bern`.
+    /// Shows `text`, such as `Anna: Bern`, instead of the key's letters, if it fits into the tile.
     pub fn reading(mut self, text: &str) -> Self {
         if Self::width_for(text) <= self.rect.w {
             text.clone_into(&mut self.mark.letters);
@@ -166,12 +168,12 @@ impl Tile {
         self
     }
 
-    /// The least width of a tile that shows that text.
+    /// Returns the minimum width of a tile that shows `text`, in pixels.
     pub fn width_for(text: &str) -> f64 {
         1.1 + shapes::MIN_SIZE * text.chars().map(shapes::em).sum::<f64>()
     }
 
-    /// With that offset.
+    /// Sets the offset that the tile shows.
     pub fn numbered(self, offset: u64) -> Self {
         Self {
             offset: Some(offset),
@@ -179,12 +181,13 @@ impl Tile {
         }
     }
 
-    /// Whether a tile of that size has room for its letters above its offset.
+    /// Whether a tile the size of `rect` has space for its letters above its offset.
     pub fn has_two_lines(rect: Rect) -> bool {
         rect.h >= 25.0 && rect.w >= Self::width_for("100")
     }
 
-    /// The offset as far as it fits. An ellipsis stands for the other digits: `…64`.
+    /// Formats the offset, and replaces leading digits with an ellipsis until it fits: `…64`. `None` if the tile has no
+    /// offset, or nothing fits.
     fn offset_text(&self) -> Option<String> {
         let text = self.offset?.to_string();
         let cut = (1..text.len()).map(|left_out| format!("…{}", &text[left_out..]));
@@ -193,19 +196,19 @@ impl Tile {
             .find(|text| Self::width_for(text) <= self.rect.w)
     }
 
-    /// With its fields as pegs on its right side.
+    /// Sets the record's fields, which are drawn as pegs on the tile's right side.
     pub fn with_pegs(self, pegs: Vec<Peg>) -> Self {
         Self { pegs, ..self }
     }
 
-    /// With a ring around it, of which that share is left.
+    /// Adds a countdown ring around the tile. `left` is the remaining fraction, from 0 to 1.
     pub fn timed(mut self, left: f64) -> Self {
         self.timer = Some(left);
         self
     }
 
-    /// With all points that it has passed on the way to its place, its origin first. A new tile travels along all of
-    /// them. When its route gets longer, it travels along the points that were added.
+    /// Sets the tile's route: all points that it has passed on the way to its position, starting with its origin. A new
+    /// tile is animated along all of them, and an existing tile along the added points.
     pub fn along(mut self, route: impl IntoIterator<Item = Point>) -> Self {
         let route: Vec<Point> = route.into_iter().collect();
         self.travel = Some(Travel {
@@ -216,18 +219,18 @@ impl Tile {
         self
     }
 
-    /// The points of its route that it had not passed at that stop.
+    /// Returns the points of the tile's route that it had not yet passed at `stop`.
     pub fn route_from(&self, stop: usize) -> Vec<Point> {
         let route = self.travel.iter().flat_map(|travel| &travel.route);
         route.skip(stop).copied().collect()
     }
 
-    /// Whether it is of the story.
+    /// Whether the tile is highlighted as a named record.
     pub fn is_named(&self) -> bool {
         self.title.is_some()
     }
 
-    /// Whether a step of the lesson has written its name.
+    /// Whether the tile's name is a label that a lesson step has set.
     pub fn has_label(&self) -> bool {
         self.title.as_ref().is_some_and(|title| title.is_label)
     }

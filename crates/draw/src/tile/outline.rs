@@ -1,16 +1,16 @@
-//! The outline of a record. Tiles, stacks and empty places all have it.
+//! The outline of a record, shared by tiles, stacks and empty slots.
 
 use crate::{Ink, Paint, PathData, Rect, Shape};
 
-/// The radius of its corners.
+/// Returns the corner radius of a record that fills `rect`.
 pub(super) fn corner(rect: Rect) -> f64 {
     let side = rect.w.min(rect.h);
-    // The eye cannot see the corners of a small one, and there are hundreds of those.
+    // Rounded corners are invisible on a small tile, and a picture has hundreds of small tiles.
     if side < 9.0 { 0.0 } else { side / 5.0 }
 }
 
 impl Paint {
-    /// The outline of a record.
+    /// Returns the box of a record that fills `rect`, with this paint.
     pub fn record(self, rect: Rect) -> Shape {
         self.rect(rect, corner(rect))
     }
@@ -23,7 +23,7 @@ impl PathData {
     }
 }
 
-/// The places of records that are not there yet, or not any more.
+/// Draws dashed outlines for the slots of records that have not arrived yet, or are gone.
 pub fn empty_places(places: impl IntoIterator<Item = Rect>, ink: Ink) -> Shape {
     let mut path = PathData::default();
     places.into_iter().for_each(|place| path.add_record(place.inset(0.5)));

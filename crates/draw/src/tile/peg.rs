@@ -1,8 +1,9 @@
-//! A field of a record as a peg on its right side. A reader's socket has the same outline.
+//! Draws a field of a record as a peg on the record's right side, like the tab of a jigsaw piece. A reader of the field
+//! has a socket with the same outline.
 
 use crate::{PathData, Point, Rect};
 
-/// The outline of a peg.
+/// The shape of a peg, the tab that represents a field of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PegForm {
     /// A half circle.
@@ -11,18 +12,18 @@ pub enum PegForm {
     Square,
     /// A triangle.
     Pointed,
-    /// A swallow's tail.
+    /// A swallowtail: a square with a notch.
     Forked,
     /// A ramp.
     Slanted,
 }
 
-/// A peg, or a socket, at an upright edge.
+/// A tab on a vertical edge that represents a record's field, or the matching socket of a reader.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Peg {
     /// The peg's outline.
     pub form: PegForm,
-    /// How far its middle is below the top of the edge, in pixels.
+    /// The distance from the top of the edge down to the middle of the peg, in pixels.
     pub below: f64,
     /// The peg's length and its height, in pixels.
     pub size: f64,
@@ -34,7 +35,7 @@ impl PegForm {
 }
 
 impl Peg {
-    /// Adds its outline, right of the edge that begins at `top`.
+    /// Adds the peg's outline to `path`, on the right of the vertical edge that begins at `top`.
     pub fn add_to(&self, path: &mut PathData, top: Point) {
         let (size, half) = (self.size, self.size / 2.0);
         let at = |along: f64, across: f64| (top.x + along * size, top.y + self.below + across * half);
@@ -58,7 +59,7 @@ impl Peg {
 pub fn pegged(body: Rect, pegs: &[Peg]) -> PathData {
     let mut path = PathData::default();
     path.add_box(body, body.w.min(body.h) / 5.0);
-    // They overlap the body a little, so that no seam is seen.
+    // The pegs overlap the body a little, so that no seam is visible.
     let top = Point::new(body.right() - 0.5, body.y);
     pegs.iter().for_each(|peg| peg.add_to(&mut path, top));
     path

@@ -5,14 +5,14 @@ use crate::{Ink, Paint, PathData, Point, Rect, Shape, text_at};
 use partitura_format::ordinal;
 use std::collections::BTreeMap;
 
-/// The opacity of a record that is not of the story.
+/// The opacity of a record that is dimmed because other records are highlighted.
 const QUIET: f64 = 0.6;
-/// The opacity of a record that its reader has passed.
+/// The opacity of a record that has been consumed.
 pub const READ_OPACITY: f64 = 0.38;
-/// The font size of a name.
+/// The font size of a record's name or a lesson step's label, in pixels.
 pub(crate) const NAME_SIZE: f64 = 12.0;
 
-/// A tile has no letters rather than smaller ones.
+/// The minimum font size on a tile, in pixels. Text that would have to be smaller is left out.
 pub(super) const MIN_SIZE: f64 = 10.0;
 
 /// The width of a letter on a tile, for a font size of 1.
@@ -23,13 +23,13 @@ pub(super) fn em(letter: char) -> f64 {
 /// A text on a tile.
 struct Line {
     text: String,
-    /// The text's font size.
+    /// The font size, in pixels.
     size: f64,
-    /// The text's centre line.
+    /// The y coordinate of the text's vertical centre.
     y: f64,
 }
 
-/// What the tiles have in common that are drawn as one path.
+/// The style of a plain tile. Tiles with the same style are drawn as one path.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct PlainLook {
     ink: Ink,
@@ -51,7 +51,8 @@ impl PlainLook {
 }
 
 impl Tile {
-    /// How a tile looks that is only a box with letters.
+    /// Returns the tile's style if it is only a box with letters, and so can share a path with other tiles. Otherwise
+    /// `None`.
     fn plain_look(&self) -> Option<PlainLook> {
         let letters = &self.mark.letters;
         // A row of tiles gives each letter the same width, which is too coarse for words.
@@ -64,7 +65,7 @@ impl Tile {
         };
         match self.look {
             _ if is_word || !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
-            // Those of a batch lie on top of each other.
+            // The tiles of a batch lie on top of each other.
             _ if self.batch.is_some() => None,
             RecordLook::Plain | RecordLook::Uncommitted | RecordLook::Read => {
                 Some(look(Ink::Key(self.mark.colour), self.is_quiet))
@@ -80,11 +81,11 @@ impl Tile {
         if self.is_quiet { QUIET } else { 1.0 }
     }
 
-    /// The texts on the tile: its letters, and its offset. The tile has none that it is too small for.
+    /// Lays out the tile's two texts: its letters and its offset. Each is `None` if it is missing or does not fit.
     fn lines(&self) -> [Option<Line>; 2] {
         let (Rect { w, h, .. }, y) = (self.rect, self.rect.centre().y);
         let line = |text: String, size: f64, y: f64| {
-            // The margin goes before the letters get too small.
+            // Shrink the margin before the letters get too small.
             let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
             let size = size.min(within(7.0).max(MIN_SIZE)).min(within(1.0));
             (size >= MIN_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
@@ -106,7 +107,7 @@ impl Tile {
         }
     }
 
-    /// The record without its name.
+    /// Draws the tile, without the callout with its name.
     pub fn shapes(&self) -> Vec<Shape> {
         let (rect, centre) = (self.rect, self.rect.centre());
         let (key, corner) = (Ink::Key(self.mark.colour), outline::corner(rect));
@@ -166,7 +167,7 @@ impl Tile {
             shapes.push(letters.text(text_at(centre.x, y, size, text).strong().middle()));
         }
         if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
-            // It is a flag beside the tile, because a number on the tile would be an offset.
+            // The rank is a flag beside the tile, because a number on the tile would be read as an offset.
             let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 24.0, 13.0);
             let words = text_at(flag.centre().x, flag.centre().y, MIN_SIZE, ordinal(rank));
             shapes.extend([
@@ -180,7 +181,7 @@ impl Tile {
         shapes
     }
 
-    /// A symbol at the corner, because a colour alone says too little.
+    /// Draws an icon for the record's state at the tile's corner, because colour alone is not clear enough.
     fn badge(&self, shapes: &mut Vec<Shape>) {
         let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
         let at = Point::new(self.rect.right() - 2.0, self.rect.y);
@@ -212,7 +213,7 @@ impl Tile {
         }
     }
 
-    /// The tile's name, with a line to the record.
+    /// Draws the callout with the tile's name, and a line to the tile. Empty if the tile has no callout.
     pub fn name_shapes(&self) -> Vec<Shape> {
         let Some((frame, text)) = &self.callout else {
             return Vec::new();
@@ -247,8 +248,7 @@ impl Tile {
     }
 }
 
-/// Draws tiles without their names. However many plain ones there are, they are one path for each colour, and one text
-/// for each row.
+/// Draws tiles without their names. Plain tiles are merged into one path for each colour and one text for each row.
 pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
     let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
     let mut rows: Vec<Shape> = Vec::new();

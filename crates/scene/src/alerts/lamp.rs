@@ -9,13 +9,14 @@ use partitura_run::symptom::Severity;
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Lamp {
-    /// The metric that it watches.
+    /// The metric that the alert watches.
     pub(crate) metric: Metric,
-    /// `None` while it is quiet.
+    /// The alert while it fires, and otherwise `None`.
     pub(crate) alert: Option<Alert>,
-    /// While it fires: the partitions of the shown topic that the metric counts now.
+    /// The partitions of the shown topic that the metric currently counts. Empty unless the alert fires.
     pub(crate) partitions: Vec<u16>,
-    /// While it fires: the brokers whose disk is too full, or whose copy of such a partition is missing.
+    /// The brokers whose disk is too full, or whose replica of an affected partition is offline or out of the ISR.
+    /// Empty unless the alert fires.
     pub(crate) brokers: Vec<BrokerId>,
 }
 
@@ -55,7 +56,7 @@ impl Lamp {
         }
     }
 
-    /// A fault if clients fail while it fires, and else a warning.
+    /// Returns the alert's severity: a fault if clients fail while it fires, and otherwise a warning.
     pub(crate) fn severity(&self) -> Severity {
         match self.metric {
             Metric::UnderMinIsr | Metric::Offline => Severity::Fault,
@@ -63,7 +64,7 @@ impl Lamp {
         }
     }
 
-    /// The name of its metric, from long to short.
+    /// Returns three names of the alert's metric, from long to short.
     pub(super) fn names(&self) -> [&'static str; 3] {
         let [medium, short] = match self.metric {
             Metric::UnderReplicated => ["UnderReplicated", "URP"],
@@ -76,7 +77,7 @@ impl Lamp {
         [self.metric.name(), medium, short]
     }
 
-    /// `3 without a leader`, or `quiet`.
+    /// Describes the alert's state, such as `3 without a leader` or `quiet`.
     pub(super) fn state(&self) -> String {
         let meaning = match self.metric {
             Metric::UnderReplicated => "lack a replica",
@@ -90,7 +91,7 @@ impl Lamp {
         self.alert.map_or_else(|| "quiet".to_owned(), said)
     }
 
-    /// A sentence for the description of a picture; `None` while it is quiet.
+    /// Returns a sentence about the alert for the picture's description; `None` unless the alert fires.
     pub(crate) fn sentence(&self) -> Option<String> {
         self.alert
             .map(|_| format!("The alert {} fires: {}.", self.metric.name(), self.state()))

@@ -1,5 +1,5 @@
-//! The alerts of a run as lamps, beside the views *Brokers* and *Disks*. A wire ties each lamp that is lit to what it
-//! is about.
+//! Draws the alerts of a run as lamps, beside the views *Brokers* and *Disks*. Wires connect each lit lamp to the
+//! elements that its alert concerns.
 
 mod lamp;
 mod panel;

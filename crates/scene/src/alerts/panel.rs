@@ -7,12 +7,12 @@ use crate::target::Target;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, text_at};
 use std::f64::consts::PI;
 
-/// The greatest distance between two lamps.
+/// The maximum vertical distance from one lamp to the next, in pixels.
 const MAX_PITCH: f64 = 96.0;
-/// A narrower frame has the name below the lamp.
+/// The minimum frame width, in pixels, for a name beside the lamp. A narrower frame has the name below the lamp.
 const WIDE_FRAME: f64 = 190.0;
 
-/// The width that the lamps and their wires take of a picture of that width.
+/// Returns the width of the lamps and their wires in a picture that is `picture` pixels wide.
 pub(crate) fn lamps_width(picture: f64) -> f64 {
     match picture {
         860.0.. => 244.0,
@@ -21,8 +21,8 @@ pub(crate) fn lamps_width(picture: f64) -> f64 {
     }
 }
 
-/// Draws the lamps from the top of `room`. `wires_of` gives the wires of a lamp, each as the points from its thing to the
-/// left edge of `room`. A click on a lamp that is lit leads to the cause of its alert.
+/// Draws the lamps from the top of `room`. `wires_of` returns the wires of a lamp, each as the points from the affected
+/// element to the left edge of `room`. A click on a lit lamp opens the cause of its alert.
 pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
     let pitch = (room.h / lamps.len().max(1) as f64).min(MAX_PITCH);
     let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
@@ -79,7 +79,7 @@ fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
     shapes
 }
 
-/// A dome on a foot, in a square of that size. One that is lit has rays.
+/// Draws a lamp as a dome on a base, in a square of side `size`. A lit lamp has rays.
 fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
     let (radius, foot) = (size * 0.21, centre.y + size * 0.28);
     let heart = Point::new(centre.x, centre.y + size * 0.04);

@@ -8,10 +8,10 @@ use tiny_sort::stable::sort_by_key;
 
 /// A setting whose values differ between the two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Difference {
-    /// The setting's name.
     pub name: &'static str,
-    /// The topic or group that it differs for, if that one is not shown.
+    /// The topic or group whose setting differs, unless it is the one that is shown.
     pub elsewhere: Option<String>,
     /// The current value on the left.
     pub left: String,
@@ -70,7 +70,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
         .collect()
 }
 
-/// The settings that the user chose for the whole run, as a title.
+/// Formats the settings that the user chose for the whole run as a title.
 fn chosen(run: &Run) -> String {
     let settings = &run.plan().settings;
     let named = settings.iter().take(NAMED);

@@ -3,7 +3,7 @@
 use crate::menu::{Menu, MenuAction, entry};
 use crate::panel::result::Trial;
 
-/// Asks what should differ: one of these trials, or any setting.
+/// Builds the menu that asks how the second run should differ: by one of `trials`, or by any other setting.
 pub fn menu(trials: &[Trial]) -> Menu {
     let of_trial = |trial: &Trial| {
         entry(

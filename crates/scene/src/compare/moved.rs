@@ -7,11 +7,11 @@ use partitura_engine::trace::PartitionWrites;
 /// Counts of keys and records whose partition differs between two runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Moved {
-    /// Subjects with records in a partition that holds none of their records in the first run.
+    /// The number of subjects that have records in a partition that holds none of their records in the first run.
     pub keys: u64,
-    /// Subjects with records in both runs.
+    /// The number of subjects that have records in both runs.
     pub of_keys: u64,
-    /// Records of the second run in such partitions.
+    /// The number of records that the second run wrote to a partition that their subject did not use in the first run.
     pub records: u64,
 }
 

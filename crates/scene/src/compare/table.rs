@@ -9,26 +9,26 @@ use partitura_run::{Run, Side};
 
 use partitura_engine::sim::Focus;
 
-/// The comparison in sections.
+/// The table that compares the metrics of two runs, divided into sections.
 #[derive(Debug, Clone, PartialEq, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct Comparison {
-    /// The sections.
     pub groups: Vec<ComparedSection>,
 }
 
 /// A section of the table.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ComparedSection {
     /// The text of the heading.
     pub title: &'static str,
-    /// The rows.
     pub rows: Vec<ComparedRow>,
 }
 
 /// One compared measure.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct ComparedRow {
-    /// The measure's id.
     pub id: &'static str,
     /// The label of the row.
     pub name: &'static str,
@@ -43,7 +43,7 @@ pub struct ComparedRow {
 }
 
 impl ComparedRow {
-    /// Whether the two sides read differently. No value counts as 0.
+    /// Whether the two sides differ in both text and value. A missing value counts as 0.
     pub fn differs(&self) -> bool {
         self.left.text != self.right.text && self.left.value.unwrap_or(0) != self.right.value.unwrap_or(0)
     }
@@ -61,7 +61,7 @@ pub struct ComparedValue {
 }
 
 impl Comparison {
-    /// Removes all other rows, and the sections that are empty then.
+    /// Removes the rows that `is_kept` rejects, and any section that becomes empty.
     pub fn keep_only(&mut self, is_kept: impl Fn(&ComparedRow) -> bool) {
         self.groups.retain_mut(|section| {
             section.rows.retain(&is_kept);
@@ -136,7 +136,7 @@ fn worst(worlds: [Focus; 2]) -> ComparedRow {
     row("worst", "of the worst key", about, Better::Less, cells)
 }
 
-/// Number of partitions that a total for the left run's busiest key must read.
+/// Builds the row with the number of partitions that must be read to aggregate the left run's busiest key.
 fn reads(worlds: [Focus; 2]) -> ComparedRow {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
     let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);

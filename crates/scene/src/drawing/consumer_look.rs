@@ -8,24 +8,24 @@ use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::{Heat, Severity};
 
-/// What the card of a consumer shows.
+/// The content of a consumer's card.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ConsumerLook {
-    /// `None` for a card that stands for several. Its notice then is its name.
+    /// The consumer. `None` for a card that represents several consumers, which uses `notice` as its name.
     pub(crate) node: Option<NodeId>,
     /// The label of a real client.
     pub(crate) real_name: Option<String>,
     pub(crate) status: ProcessStatus,
     pub(crate) has_partitions: bool,
-    /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
+    /// The fraction of time that the consumer is busy, from 0 to 1; `None` if processing takes no time.
     pub(crate) busy: Option<f64>,
     pub(crate) severity: Option<Severity>,
-    /// Words in place of those of its status.
+    /// A text to show instead of the status label.
     pub(crate) notice: Option<String>,
 }
 
 impl ConsumerLook {
-    /// The card with its dial, and the strip that is left for its records.
+    /// Draws the card with its load dial. Also returns the bounds of the strip that is left for the consumer's records.
     pub(crate) fn shapes(&self, rect: Rect) -> (Vec<Shape>, Rect) {
         let mood = self.status.mood(self.has_partitions);
         let of_status = || {

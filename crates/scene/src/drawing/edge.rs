@@ -1,20 +1,20 @@
-//! An edge between two parts. It is live only while records pass, and its width is their rate.
+//! An edge between two parts of a picture. It is solid only while records pass, and its width shows their rate.
 
 use super::sheet::Sheet;
 use partitura_draw::{Course, Dot, Ink, PathData, Point, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::projections::traffic::RecordId;
 
-/// The least distance between two dots on a thin edge, in pixels.
+/// The minimum distance between two dots on a thin edge, in pixels.
 const MIN_GAP: f64 = 9.0;
 
 /// The dots on one edge.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Stream {
     courses: Vec<Course>,
-    /// Pixels for each microsecond of virtual time.
+    /// The speed of the dots, in pixels per microsecond of virtual time.
     per_us: f64,
-    /// Each with the moment at which it set off. Its centre is its distance from the middle of the edge.
+    /// The dots, each with its departure time. A dot's `centre.y` is its distance from the centre line of the edge.
     dots: Vec<(Micros, Dot)>,
 }
 
@@ -56,7 +56,8 @@ impl Sheet<'_> {
         ]
     }
 
-    /// Leaves out the same share of each edge's dots if there are too many. A dot that stays, stays in the next moment.
+    /// Drops the same fraction of each edge's dots if there are too many. The sampling is stable, so a dot that is kept
+    /// is also kept in the next drawing.
     pub(super) fn thin_out_dots(&mut self) {
         let all: usize = self.drawing.streams.iter().map(|stream| stream.dots.len()).sum();
         let share = self.max_dots / self.settle(u32::MAX, all as f64, 8.0).max(self.max_dots);
@@ -66,14 +67,14 @@ impl Sheet<'_> {
         }
     }
 
-    /// The virtual time in which a dot passes these courses.
+    /// Returns the virtual time that a dot takes to travel along `courses`.
     pub(crate) fn crossing_us(&self, courses: &[Course]) -> Micros {
         let length: f64 = courses.iter().map(|course| course.span()).sum();
         (length / self.dot_speed * 1e6 * self.speed) as Micros
     }
 
-    /// Puts dots on an edge, for records that are too many to follow. `passed` has the records that have entered it,
-    /// each with that moment, the newest first. Those that would cover each other are left out.
+    /// Draws records as dots on an edge, when there are too many to follow. `passed` yields the records that have
+    /// entered the edge with their entry times, the newest first. Dots that would overlap are omitted.
     pub(crate) fn stream(&mut self, courses: &[Course], width: f64, passed: impl Iterator<Item = (Micros, RecordId)>) {
         let per_us = self.dot_speed / 1e6 / self.speed;
         let crossing_us = self.crossing_us(courses);
@@ -83,7 +84,7 @@ impl Sheet<'_> {
             if self.now.saturating_sub(at_us) > crossing_us {
                 break;
             }
-            // The first record of each slot of time stands for it, so the same dots are chosen in each frame.
+            // Only the first record of each time slot gets a dot, so the same dots are chosen in each frame.
             dots.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
             let (colour, is_quiet) = (self.shown.palette.colour(subject), self.is_quiet(subject));
             let dot = Dot::on_band(Point::default(), width, sequence, colour, is_quiet);

@@ -4,7 +4,7 @@
 use partitura_draw::symbols::{self, Badge, Consumer, Mood};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId, around};
 
-/// The room of a sample.
+/// The bounds of a sample symbol in the legend.
 pub const SAMPLE: Rect = Rect::new(0.0, 0.0, 80.0, 36.0);
 
 /// A sample within [`SAMPLE`], and what it means.
@@ -19,7 +19,7 @@ pub(crate) fn sample_tile(letters: &str, look: RecordLook) -> Tile {
     Tile::new(TileId::default(), mark, around(SAMPLE.centre(), 20.0, 22.0)).looking(look)
 }
 
-/// The entries with these samples and meanings.
+/// Builds legend entries from pairs of a sample and its meaning.
 pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>) -> Vec<LegendEntry> {
     all.into_iter()
         .map(|(sample, meaning)| (sample, meaning.to_owned()))

@@ -1,4 +1,5 @@
-//! The names of records, and the rings and labels of a step. Each text finds a place where it covers no other.
+//! Draws the names of records, and the highlight rings and labels of a lesson step. Each text is placed where it covers
+//! no other.
 
 use super::Thing;
 use super::sheet::Sheet;
@@ -30,7 +31,7 @@ impl Sheet<'_> {
 
     fn draw_labels(&mut self) {
         let (pointed, drawing) = (&self.shown.pointed, &mut self.drawing);
-        // A picture without copies lets a partition stand for its leader.
+        // In a picture without replicas, a partition stands for its leader.
         for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
             let partition = name
                 .strip_prefix("leader of ")
@@ -80,7 +81,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Lets a step mark the records. A marked key is at the first of its records.
+    /// Registers the records as targets that a step can highlight. A highlighted key gets the bounds of its first
+    /// record.
     fn note_records(&mut self) {
         let pointed = self.shown.pointed.clone();
         if !pointed.is_marking && pointed.marks.is_empty() {

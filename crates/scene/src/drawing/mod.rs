@@ -30,7 +30,7 @@ use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
 
-/// What the page asks for.
+/// The inputs for drawing one view.
 #[derive(Clone, Copy)]
 pub struct DrawingRequest<'a> {
     /// The runs, their speed and the open step.
@@ -39,36 +39,36 @@ pub struct DrawingRequest<'a> {
     pub side: Side,
     /// The current moment of the run to draw.
     pub shown: &'a ShownRun,
-    /// The room for the picture, in CSS pixels.
+    /// The space available for the picture, in CSS pixels.
     pub size: (f64, f64),
-    /// What a person has chosen to see.
+    /// The user's choices of what to show.
     pub choices: &'a Choices,
-    /// Whether [`Drawing::sentences`] will be read. Otherwise a view may save the time for them.
+    /// Whether the caller reads [`Drawing::sentences`]. If not, a view may skip building them.
     pub wants_words: bool,
 }
 
-/// How the records of a view move, if the edges of its sheet and the routes of its tiles do not say it.
+/// Custom animation for a view whose records do not just follow the edges of its sheet and the routes of its tiles.
 pub(crate) trait Movement {
-    /// Adds what is under way at the run's present moment, which may be later than the drawing's.
+    /// Adds the records and messages in flight at the run's current time, which may be later than the drawing's.
     fn add_under_way(&self, run: &Run, under_way: &mut UnderWay);
 
-    /// The points that a tile passes from that stop to its place.
+    /// Returns the waypoints of `tile` from the stop `from` to its final position.
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
         tile.route_from(from)
     }
 }
 
-/// What moves with the run's clock, and has no place of its own.
+/// The records and messages in flight, whose positions follow from the run's clock.
 #[derive(Debug, Clone, Default)]
 pub struct UnderWay {
-    /// Records that are too many to follow.
+    /// Records drawn as dots, because there are too many to follow individually.
     pub dots: Vec<Dot>,
     /// Messages, such as heartbeats.
     pub shapes: Vec<Shape>,
 }
 
 impl UnderWay {
-    /// Empties it, and keeps its memory.
+    /// Removes all dots and shapes, but keeps the allocations.
     pub fn clear(&mut self) {
         self.dots.clear();
         self.shapes.clear();
@@ -78,38 +78,40 @@ impl UnderWay {
 /// One picture at one moment.
 #[derive(Clone, Default)]
 pub struct Drawing {
-    /// Width and height in CSS pixels. It is larger than its room if that has no place for all parts.
+    /// The width and height in CSS pixels. They exceed the requested size if not all parts fit.
     pub size: (f64, f64),
-    /// All that stands still, from the back to the front.
+    /// The static shapes, from back to front.
     pub layers: Vec<Layer>,
-    /// What only says that a thing can be clicked. Files and paper leave it out.
+    /// Shapes that only show that an element can be clicked. Exports and printouts omit them.
     pub hints: Vec<Shape>,
-    /// The rings and the labels of the open step. They are in front of everything.
+    /// The highlight rings and labels of the current lesson step, drawn in front of everything.
     pub labels: Vec<Shape>,
-    /// What can be clicked, or has a tooltip. A later thing covers an earlier one.
+    /// The elements that can be clicked or have a tooltip. A later element covers an earlier one.
     pub things: Vec<Thing>,
-    /// The picture in words, in whole sentences.
+    /// A text description of the picture, in whole sentences.
     pub sentences: Vec<String>,
-    /// What a step can mark.
+    /// The names and bounds of the elements that a lesson step can highlight.
     pub targets: Vec<MarkPlace>,
-    /// The names of what the open step marks, and the picture does not have.
+    /// The names of the elements that the current step highlights but the picture lacks.
     pub missing: Vec<String>,
-    /// The parts of the board, each with the place of a node that stands for it. The first one of a part is its own.
+    /// The parts of the design board, each with the bounds of a node that represents it. A part's first entry is its
+    /// own node.
     pub board_places: Vec<(PartId, Rect)>,
-    /// The way of a record that does not fail: the ids of a thing, and of the next one.
+    /// The path of a record that does not fail, as pairs of an element's id and the next element's id.
     pub(crate) main_path: Vec<(String, String)>,
-    /// The records that keep their identity.
+    /// The tiles of the records that keep their identity from one drawing to the next.
     pub(crate) tiles: Vec<Tile>,
-    /// The places of texts that lie on the way of dots. The dots pass behind them.
+    /// The bounds of labels that lie on the path of dots. The dots are hidden while they pass.
     pub(crate) before_dots: Vec<Rect>,
     pub(crate) movement: Option<Rc<dyn Movement>>,
-    /// Whether the drawing before it was of a distant moment, as on the way to the step of a link.
+    /// Whether the previous drawing showed a distant moment, as when seeking to the step of a link.
     has_jumped: bool,
     streams: Vec<Stream>,
 }
 
 impl Drawing {
-    /// The place in `things` of what an arrow key leads to from the thing with that id. The right one follows the main path.
+    /// Returns the index in `things` of the element that `key` moves the focus to from the element `id`, if any. The
+    /// right arrow follows the main path.
     pub fn neighbour(&self, id: &str, key: ArrowKey) -> Option<usize> {
         let place = |id: &str| self.things.iter().position(|thing| thing.id == id);
         match self
@@ -122,7 +124,7 @@ impl Drawing {
         }
     }
 
-    /// Adds what is under way at the present moment of its run, which may be later than the drawing's.
+    /// Adds the records and messages in flight at the run's current time, which may be later than the drawing's.
     pub fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
         under_way
             .dots
@@ -136,12 +138,13 @@ impl Drawing {
             .retain(|dot| !self.before_dots.iter().any(|text| is_behind(dot, text)));
     }
 
-    /// Gives the sprites their new places and ways. While the run is paused, a new record is at its place at once.
+    /// Gives the sprites their new positions and routes. While the run is paused, a new record appears at its position
+    /// at once.
     pub fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
         if self.has_jumped {
             sprites.clear();
         }
-        // The records of the first moment have come before it.
+        // The records in the first drawing arrived earlier, so they are not animated.
         let is_playing = is_playing && sprites.has_followed(self.size);
         sprites.follow_tiles(self.size, &self.tiles, is_playing, |from, tile| match &self.movement {
             Some(movement) => movement.way(from, tile),
@@ -149,7 +152,8 @@ impl Drawing {
         });
     }
 
-    /// The chosen travellers at their places: first the records and their own names, then the labels of a lesson.
+    /// Draws the travelling tiles that `is_chosen` accepts at their final positions. Returns the records with their own
+    /// names, and then the lesson's labels.
     pub fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
         let travellers = self.tiles.iter().filter(|tile| tile.travel.is_some());
         let tiles: Vec<&Tile> = travellers.filter(|tile| !tile.merges && is_chosen(tile)).collect();
@@ -161,7 +165,8 @@ impl Drawing {
         [records.into_iter().chain(names(false)).collect(), names(true).collect()]
     }
 
-    /// All that it shows, with each record at its place. `run` is the run that it was drawn from.
+    /// Renders the whole drawing as a still picture, with each record at its final position. `run` is the run that it
+    /// was drawn from.
     pub fn still(&self, run: &Run) -> Still {
         let mut shapes: Vec<Shape> = self
             .layers

@@ -1,4 +1,4 @@
-//! A drawing while it is made: what it is drawn from, and how a picture adds to it.
+//! The builder of a drawing: its inputs, and the methods with which a view adds to it.
 
 use super::{Drawing, DrawingRequest};
 use crate::drawing::{Click, Thing};
@@ -16,7 +16,7 @@ use partitura_run::{RecordName, Run};
 use std::hash::Hash;
 use std::mem::take;
 
-/// A drawing while it is made. All places are in CSS pixels.
+/// The builder of a drawing. All coordinates are in CSS pixels.
 pub(crate) struct Sheet<'r> {
     pub(crate) request: DrawingRequest<'r>,
     pub(crate) playback: &'r Playback,
@@ -25,26 +25,26 @@ pub(crate) struct Sheet<'r> {
     pub(crate) world: Focus<'r>,
     pub(crate) shown: &'r ShownRun,
     pub(crate) now: Micros,
-    /// Virtual time for each unit of wall time.
+    /// The playback speed, as virtual time per unit of wall-clock time.
     pub(crate) speed: f64,
-    /// The room for the picture.
+    /// The space available for the picture, in CSS pixels.
     pub(crate) size: (f64, f64),
     /// The font size of details. Names are a little larger.
     pub(crate) font: f64,
-    /// About the most dots in the picture. Each is drawn in every frame.
+    /// The approximate maximum number of dots in the picture. Each dot is redrawn in every frame.
     pub(crate) max_dots: f64,
-    /// How far a dot moves in a second of wall time, in pixels.
+    /// The speed of a dot, in pixels per second of wall-clock time.
     pub(crate) dot_speed: f64,
-    /// The records of the story, each with its name if that is shown now.
+    /// The records that are highlighted or followed, each with its label if that is currently shown.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
-    /// The keys that stand out. If there are none, all keys are equal.
+    /// The highlighted keys. If there are none, no key is dimmed.
     story_keys: Vec<KeyId>,
-    /// Shapes behind all layers, and in front of them, for a picture that changes as a whole.
+    /// The shapes behind all layers (`back`) and in front of them (`front`), for a picture that changes as a whole.
     pub(crate) back: Vec<Shape>,
     pub(crate) front: Vec<Shape>,
-    /// Places without a text that the labels of a step must not cover.
+    /// Areas without text that the labels of a lesson step must not cover.
     pub(super) kept_clear: Vec<Rect>,
-    /// Labels of the step for things that are out of sight, each with the place where its thing has left.
+    /// The step's labels for elements that are out of sight, each with the position where its element left the picture.
     pub(crate) notes: Vec<(Rect, String)>,
     /// Whether the view has placed the names of its records and the labels of the step itself.
     pub(crate) has_own_marks: bool,
@@ -132,17 +132,17 @@ impl<'r> Sheet<'r> {
         self.drawing
     }
 
-    /// Whether the room is that of a phone.
+    /// Whether the picture is as narrow as a phone's screen.
     pub(crate) fn is_narrow(&self) -> bool {
         self.size.0 < 560.0
     }
 
-    /// Makes the picture at least this high. The page scrolls if its room is lower.
+    /// Makes the picture at least `height` pixels high. The page scrolls if the viewport is lower.
     pub(crate) fn grow_to(&mut self, height: f64) {
         self.drawing.size.1 = self.drawing.size.1.max(height.ceil());
     }
 
-    /// Whether records at that rate, in virtual time, come too fast for the eye to follow each one on its way.
+    /// Whether `per_s` records per second of virtual time are too many to follow by eye at the current playback speed.
     pub(crate) fn is_too_fast(&self, per_s: u32) -> bool {
         f64::from(per_s) * self.speed > 4.0
     }
@@ -152,43 +152,43 @@ impl<'r> Sheet<'r> {
         self.drawing.size.0 = self.drawing.size.0.max(width.ceil());
     }
 
-    /// Whether the key is not of the story, and steps back.
+    /// Whether `subject` is dimmed because other keys are highlighted.
     pub(crate) fn is_quiet(&self, subject: KeyId) -> bool {
         !self.story_keys.is_empty() && !self.story_keys.contains(&subject)
     }
 
-    /// Adds shapes in front of all earlier ones. The id is the same from one moment to the next, and no other layer
-    /// has it. A layer that has not changed is not drawn again.
+    /// Adds a layer in front of all earlier ones. `id` must be unique, and stable from one drawing to the next. An
+    /// unchanged layer is not redrawn.
     pub(crate) fn layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
         let (id, shapes) = (id.into(), shapes.into());
         self.drawing.layers.push(Layer { id, shapes });
     }
 
-    /// Lets a step mark that thing.
+    /// Registers the bounds of `target`, so that a lesson step can highlight it.
     pub(crate) fn target(&mut self, target: Target, rect: Rect) {
         let name = target.mark_name(&self.shown.palette);
         self.drawing.targets.extend(name.map(|name| (name, rect)));
     }
 
-    /// Lets a step mark that place as `part NAME`.
+    /// Registers `rect` so that a lesson step can highlight it as `part NAME`.
     pub(crate) fn part_place(&mut self, name: &str, rect: Rect) {
         self.drawing.targets.push((format!("part {name}"), rect));
     }
 
-    /// Keeps the labels of a step off that place.
+    /// Keeps the labels of a lesson step from covering `rect`.
     pub(crate) fn keep_clear(&mut self, rect: Rect) {
         self.kept_clear.push(rect);
     }
 
-    /// A part that a step can mark as `part NAME`, and that has `part-NAME` as its id. `words` are a sentence for its
-    /// tooltip and for the description. `click` says what a click does.
+    /// Adds a clickable element with the id `part-NAME`, which a step can highlight as `part NAME`. `words` is a
+    /// sentence for its tooltip and for the picture's description.
     pub(crate) fn part(&mut self, name: &str, rect: Rect, words: String, click: Click) {
         self.part_place(name, rect);
         self.say(words.clone());
         self.thing(format!("part-{name}"), rect, words, click);
     }
 
-    /// Something that can be clicked, or only has a tooltip. No other thing has its id.
+    /// Adds an element that can be clicked, or only has a tooltip. `id` must be unique in the drawing.
     pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, click: Click) -> &mut Thing {
         let index = self.drawing.things.len();
         self.drawing.things.push(Thing {
@@ -202,18 +202,18 @@ impl<'r> Sheet<'r> {
         &mut self.drawing.things[index]
     }
 
-    /// Lets a click on that place choose a part of the board.
+    /// Makes a click on `rect` select the part `id` of the design board.
     pub(crate) fn board_place(&mut self, id: PartId, rect: Rect) {
         self.drawing.board_places.push((id, rect));
     }
 
-    /// Adds a sentence to the picture in words.
+    /// Adds a sentence to the picture's text description.
     pub(crate) fn say(&mut self, sentence: impl Into<String>) {
         self.drawing.sentences.push(sentence.into());
     }
 
-    /// The tile of a record, with the letter and the colour of its key. A record of the story has a frame and a name.
-    /// `copy` tells apart several tiles of one record, such as its row and its event.
+    /// Creates the tile of a record, with the letter and colour of its key. A highlighted or followed record gets a
+    /// frame and a name. `copy` tells apart several tiles of one record, such as its row and its event.
     pub(crate) fn tile(&self, record: RecordId, copy: u16, rect: Rect) -> Tile {
         let tile = Tile::new(tile_id(record, copy), self.shown.palette.record_mark(record), rect);
         match self.named.iter().find(|(id, _)| *id == record) {
@@ -222,29 +222,32 @@ impl<'r> Sheet<'r> {
         }
     }
 
-    /// Adds a tile that keeps its identity: it travels along its route, and glides when its place changes. Tiles that
-    /// never move are cheaper in a layer (`draw_tiles`), but have no name there.
+    /// Adds a tile that keeps its identity: it travels along its route, and glides when its position changes. Tiles
+    /// that never move are cheaper in a layer (`draw_tiles`), but have no name there.
     pub(crate) fn record(&mut self, tile: Tile) {
         self.drawing.tiles.push(tile);
     }
 
-    /// Where a number of a part is on its way to `to`. So a change of the layout is a short movement.
+    /// Eases the value `name` of `part` towards `to`, and returns its current value. This animates changes of the
+    /// layout.
     pub(crate) fn ease(&mut self, part: impl Hash, name: &'static str, to: f64) -> f64 {
         self.motion.ease(part, name, to)
     }
 
-    /// The last value of a measured number, unless the new one differs by more than 7 % and by more than `least`.
+    /// Applies hysteresis to a measured value: returns the previous value, unless the new one differs by more than 7 %
+    /// and by more than `least`.
     pub(crate) fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
         self.motion.settle(part, value, least)
     }
 
-    /// From 0 to 1 in the moments after a thing has come into the picture. It is 1 at once after a jump.
+    /// Returns the progress of an element's entry animation, from 0 to 1. After a jump in time it is 1 at once.
     pub(crate) fn arrival(&mut self, thing: impl Hash) -> f64 {
         // The motion ignores small changes.
         self.motion.ease_from(thing, "arrival", 0.0, 100.0) / 100.0
     }
 
-    /// The badge of a symptom that has no shape in the picture. It begins at that point, and is centred on its height.
+    /// Draws the badge of a symptom that has no shape of its own in the picture. `left` is the middle of the badge's
+    /// left edge.
     pub(crate) fn symptom_badge(&mut self, mark: Option<SymptomMark>, left: Point) {
         if let Some(mark) = mark {
             let badge = mark.badge();
@@ -253,7 +256,7 @@ impl<'r> Sheet<'r> {
         }
     }
 
-    /// A sentence in place of the picture.
+    /// Shows a sentence instead of the picture.
     pub(crate) fn nothing_to_show(&mut self, sentence: &str) {
         let centre = Point::new(self.size.0 / 2.0, self.size.1 / 2.0);
         let label = text_at(centre.x, centre.y, self.font, sentence).middle();

@@ -1,26 +1,27 @@
-//! What can be clicked in a picture, or has a tooltip.
+//! The elements of a picture that can be clicked or have a tooltip.
 
 use crate::destination::Destination;
 use crate::target::Target;
 use partitura_draw::Rect;
 
-/// What a click does.
+/// The effect of a click on an element of a picture.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Click {
-    /// The thing that it is about. Most things open their menu.
+    /// The clicked element. For most elements, the click opens their menu.
     pub target: Option<Target>,
-    /// Where it leads instead. The other button of the mouse still opens the menu.
+    /// The view that a click opens instead of the menu. A right click still opens the menu.
     pub leads: Option<Destination>,
 }
 
 impl Click {
-    /// The thing only has a tooltip.
+    /// A click that does nothing, for an element that only has a tooltip.
     pub const NOTHING: Self = Self {
         target: None,
         leads: None,
     };
 
-    /// Opens the menu of that thing. A key shows its way, a record its history, and an alert its cause.
+    /// Creates a click that opens the menu of `target`. Instead of a menu, a key shows its path to a partition, a
+    /// record its history, and an alert its cause.
     pub fn on(target: Target) -> Self {
         Self {
             target: Some(target),
@@ -28,7 +29,7 @@ impl Click {
         }
     }
 
-    /// Leads to another view.
+    /// Creates a click that opens another view.
     pub fn to(destination: Destination) -> Self {
         Self {
             target: None,
@@ -36,7 +37,7 @@ impl Click {
         }
     }
 
-    /// Leads into a thing that also has a menu.
+    /// Creates a click that opens `destination`, while a right click opens the menu of `target`.
     pub fn inside(target: Target, destination: Destination) -> Self {
         Self {
             target: Some(target),
@@ -45,20 +46,20 @@ impl Click {
     }
 }
 
-/// A thing that can be clicked, or chosen with the keyboard.
+/// An element of a picture that can be clicked, or selected with the keyboard.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Thing {
-    /// The id is the same from one layout to the next: `lane-3`.
+    /// An id that is stable from one layout to the next, such as `lane-3`.
     pub id: String,
-    /// What a click does.
     pub click: Click,
-    /// Where it is.
+    /// The element's bounding box.
     pub rect: Rect,
-    /// What it is and how it is doing, for a tooltip and for screen readers.
+    /// A description of the element and its state, for the tooltip and for screen readers.
     pub words: String,
-    /// Further words, which change with each record. A screen reader gets them only during a pause, because it begins
-    /// again whenever a name changes.
+    /// Additional text that changes with each record. A screen reader gets it only during a pause, because it restarts
+    /// whenever an element's name changes.
     pub metrics: String,
-    /// The number that its size shows, such as the records in a pile.
+    /// The quantity that the element's size represents, such as the number of records in a pile.
     pub value: Option<u64>,
 }

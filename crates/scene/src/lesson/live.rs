@@ -11,17 +11,19 @@ use std::rc::Rc;
 /// The id of the lesson whose run is played. The first command of its script salts the key.
 pub const LESSON: &str = "celebrity-ad";
 
-/// How much is played before the salt, and after it.
+/// The virtual time that is played before the key is salted (`BEFORE_US`) and after it (`AFTER_US`).
 const BEFORE_US: Micros = 13_000_000;
 const AFTER_US: Micros = 9_000_000;
-/// So long after the salt, the bands have split, and the pile is still there.
+/// The time from the salting to the still picture. By then the key's bands have split, but the backlog is still there.
 const STILL_US: Micros = 2_000_000;
 
-/// In a narrower picture the keys have no names. So a place of at least [`SCALED_WIDTH`] gets this one, scaled down.
+/// The minimum picture width, in CSS pixels, at which keys show their names. A narrower container of at least
+/// [`SCALED_WIDTH`] gets a picture of this width, scaled down.
 const FULL_WIDTH: f64 = 660.0;
 const SCALED_WIDTH: f64 = 460.0;
 
-/// The whole story as one clip, which plays at once. With `is_still`, it stands at its most telling moment instead.
+/// Returns a playback of the whole animation as one clip, which starts at once. With `is_still`, it is paused shortly
+/// after the key is salted instead.
 ///
 /// # Errors
 /// If `lesson` cannot be played, or has no step in which a command of its script is carried out.
@@ -52,7 +54,7 @@ pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
     Ok(playback)
 }
 
-/// The factor that shrinks the picture to a place of that width.
+/// Returns the factor that scales the picture down to a container that is `width` CSS pixels wide.
 pub fn scale(width: f64) -> f64 {
     if width < SCALED_WIDTH {
         1.0
@@ -61,7 +63,8 @@ pub fn scale(width: f64) -> f64 {
     }
 }
 
-/// The size of the picture for a place of that size, in CSS pixels. It fills the place once it is shrunk by [`scale`].
+/// Returns the size at which to draw the picture, in CSS pixels, so that it fills a container of the given size once it
+/// is shrunk by [`scale`].
 pub fn size((width, height): (f64, f64)) -> (f64, f64) {
     let scale = scale(width);
     ((width / scale).round(), (height / scale).floor())

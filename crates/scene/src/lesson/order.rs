@@ -8,12 +8,13 @@ use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 pub struct NextLesson {
     /// The lesson's name in links.
     pub id: &'static str,
-    /// The question that it answers, which is its title.
+    /// The question that the lesson answers, which is its title.
     pub question: &'static str,
 }
 
-/// The lesson after that one; `None` after the last one and after a file. Before an interview, only the most frequent
-/// questions follow each other. Any other path leads back to its page.
+/// Returns the lesson after `id`; `None` after the last lesson and after one loaded from a file. On the interview path,
+/// only the most frequent questions follow each other. Any other learning path returns `None`, as it leads back to its
+/// own page.
 pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     let all: Vec<&'static str> = match path {
         Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),
@@ -25,7 +26,8 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
     question_of(id).map(|question| NextLesson { id, question })
 }
 
-/// The index among the questions before an interview: the second of nine.
+/// Returns the lesson's position among the interview questions, from 1, and their count: `(2, 9)` is the second of
+/// nine. `None` if it is not one of them.
 pub fn place_before_interview(id: &str) -> Option<(usize, usize)> {
     let index = BEFORE_AN_INTERVIEW.iter().position(|known| *known == id)?;
     Some((index + 1, BEFORE_AN_INTERVIEW.len()))

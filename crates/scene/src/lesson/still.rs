@@ -1,4 +1,4 @@
-//! The picture of a step, without a browser: the frame on which its clip rests.
+//! Renders the picture of a lesson step without a browser, as the frame on which its clip stops.
 
 use crate::choices::Choices;
 use crate::drawing::DrawingRequest;
@@ -12,7 +12,7 @@ use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 
-/// The room for the picture in a window of 1440 × 900, in CSS pixels.
+/// The size of the picture in a window of 1440 × 900, in CSS pixels.
 pub const USUAL_SIZE: (f64, f64) = (1050.0, 640.0);
 
 /// A lesson that is played from step to step.
@@ -21,6 +21,8 @@ pub struct StepPictures {
 }
 
 impl StepPictures {
+    /// Opens `lesson` at its start.
+    ///
     /// # Errors
     /// If the lesson cannot be played.
     pub fn new(lesson: Scenario) -> Result<Self, String> {
@@ -29,7 +31,7 @@ impl StepPictures {
         Ok(Self { playback })
     }
 
-    /// Plays the clip of that step, from 0, as the page does for a reader who makes no guess.
+    /// Plays the clip of `step`, counted from 0, as the page does for a reader who skips the question.
     pub fn play(&mut self, step: usize) {
         self.watch(step, |_| {});
     }
@@ -62,15 +64,15 @@ impl StepPictures {
         }
     }
 
-    /// The lesson at the moment of the picture.
+    /// The lesson's playback, at the moment that the picture shows.
     pub fn playback(&self) -> &Playback {
         &self.playback
     }
 
-    /// The picture of the step that was played, for a room of that size in CSS pixels.
+    /// Draws the step that was played, for a viewport of `size` CSS pixels.
     ///
     /// # Errors
-    /// The view of the step, if that is a table.
+    /// Returns the step's view if it is a table, which has no picture.
     pub fn picture(&self, size: (f64, f64)) -> Result<Still, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;

@@ -1,5 +1,5 @@
-//! The names and the places of what a step can mark. The page brings a marked thing into view by its place, and the
-//! editor lets the author click on it.
+//! The names and bounds of the elements that a lesson step can highlight. The page uses the bounds to bring an element
+//! into view, and the editor to let the author click on it.
 
 mod points;
 
@@ -8,27 +8,28 @@ pub use points::{Pointed, after_a_change, before_the_answer, pointed};
 use partitura_draw::Rect;
 use tiny_sort::stable::sort_by;
 
-/// A thing that a step can mark: its name, and its place in the picture in CSS pixels.
+/// The name of an element that a lesson step can highlight, and its bounds in the picture in CSS pixels.
 pub type MarkPlace = (String, Rect);
 
 /// One entry of a step's `highlight`, if it is about the picture.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StepMark {
-    /// As the lesson writes it.
+    /// The target as it is written in the lesson file.
     pub target: String,
-    /// The name of its thing; `None` while the step does not mark it.
+    /// The name of the highlighted element; `None` at times when the step does not highlight it.
     pub name: Option<String>,
-    /// What the step writes beside it.
+    /// The label that the step shows beside the element.
     pub label: Option<String>,
 }
 
 impl Pointed {
-    /// Whether the page needs the place of the thing with that name.
+    /// Whether the page needs the bounds of the element called `name`.
     pub fn needs(&self, name: &str) -> bool {
         self.is_marking || self.marks.iter().any(|mark| mark.name.as_deref() == Some(name))
     }
 
-    /// The names of what gets a ring now, each once and with its label. A key has its colour, and a record its frame.
+    /// Returns the names of the elements that currently get a highlight ring, each once and with its label. Keys and
+    /// records get no ring, because they stand out by colour and frame.
     pub(crate) fn ringed_now(&self) -> Vec<(&str, Option<&str>)> {
         let mut ringed: Vec<(&str, Option<&str>)> = Vec::new();
         for mark in &self.marks {
@@ -47,7 +48,7 @@ impl Pointed {
         ringed
     }
 
-    /// The marked parts of a picture that the page needs, the largest first.
+    /// Returns the entries of `all` whose bounds the page needs, without duplicates and the largest first.
     pub fn places(&self, all: &[MarkPlace]) -> Vec<MarkPlace> {
         let mut places: Vec<MarkPlace> = Vec::new();
         for place in all.iter().filter(|(name, _)| self.needs(name)) {
@@ -55,7 +56,7 @@ impl Pointed {
                 places.push(place.clone());
             }
         }
-        // A small thing must not be covered by the one that it is in.
+        // A small element must not be covered by the one that contains it.
         sort_by(&mut places, |(_, a), (_, b)| (b.w * b.h).total_cmp(&(a.w * a.h)));
         places
     }

@@ -1,4 +1,4 @@
-//! Finds on the page what a step points at.
+//! Resolves the highlights of a lesson step to elements of the page.
 
 use super::StepMark;
 use crate::palette::Palette;
@@ -9,37 +9,37 @@ use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};
 use partitura_run::RecordName;
 
-/// What a step points at.
+/// The elements of the page that a lesson step highlights.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pointed {
-    /// The things that the step points at, at any time of its clip.
+    /// The elements of the picture that the step highlights at any time of its clip.
     pub targets: Vec<Target>,
-    /// What it writes beside them now.
+    /// The labels that the step currently shows beside its targets.
     pub labels: Vec<(Target, String)>,
-    /// The panel *Read*.
+    /// Whether the step highlights the panel *Read*.
     pub page: bool,
-    /// The panel *Result*.
+    /// Whether the step highlights the panel *Result*.
     pub ledger: bool,
-    /// The whole timeline, below the picture.
+    /// Whether the step highlights the whole timeline below the picture.
     pub timeline: bool,
-    /// The clock of virtual time.
+    /// Whether the step highlights the clock of virtual time.
     pub clock: bool,
-    /// The share groups in the view of the queue.
+    /// Whether the step highlights the share groups in the view *Queue*.
     pub share_groups: bool,
     /// The record that is followed in the view of the retries.
     pub record: Option<RecordName>,
-    /// All records, each with its label while that is shown.
+    /// All highlighted records, each with its label while that is shown.
     pub records: Vec<(RecordName, Option<String>)>,
-    /// By name.
+    /// The names of the highlighted settings.
     pub settings: Vec<&'static str>,
-    /// All that the step marks in the picture, at any time of its clip.
+    /// The step's highlights in the picture, at any time of its clip.
     pub marks: Vec<StepMark>,
-    /// Whether the author of a lesson looks for a thing to mark.
+    /// Whether a lesson's author is picking an element to highlight.
     pub is_marking: bool,
 }
 
-/// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs
-/// the copies in it.
+/// Returns the highlights of a step while its question is open, without any that reveal the answer. Only the replicas
+/// and offsets of a step in the view *Log* stay, unlabelled, because the question needs them.
 pub fn before_the_answer(step: &Step) -> Vec<Pointer> {
     let is_in_a_log =
         |pointer: &&Pointer| matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..));
@@ -56,7 +56,8 @@ pub fn before_the_answer(step: &Step) -> Vec<Pointer> {
         .collect()
 }
 
-/// What a step points at after a use of its control. Its labels may be false now, and its records may be other ones.
+/// Returns the highlights of a step after the user has used its control. Labels are dropped because they may now be
+/// false, and records and offsets because they may now be different.
 pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
     let stays = |pointer: &&Pointer| !matches!(pointer.target, lesson::Target::Record(..) | lesson::Target::Offset(..));
     let unlabelled = |pointer: &Pointer| Pointer {
@@ -66,7 +67,7 @@ pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
     pointers.iter().filter(stays).map(unlabelled).collect()
 }
 
-/// Resolves the pointers at this moment, and leaves out things that are not there yet.
+/// Resolves the highlights of a step at the time of `view`, and omits elements that do not exist yet.
 pub fn pointed(
     pointers: &[Pointer],
     view: &ClusterView,

@@ -10,7 +10,8 @@ use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::{ProcessFault, RackFault};
 use partitura_engine::wire::{Acks, KafkaVersion, PartitionState};
 
-/// Cuts the power of the machine. In a cluster with racks, also that of its rack, or brings it back.
+/// Returns the entry that cuts the power of a broker's machine. If the broker has a rack, a second entry cuts or
+/// restores the power of the rack.
 pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entry> {
     let is_off = |broker: &BrokerView| matches!(broker.process, ProcessState::PoweredOff | ProcessState::Removed);
     let cut = act(Command::Process {
@@ -30,7 +31,8 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
     [cut].into_iter().chain(of_rack).collect()
 }
 
-/// Kills a running leader while it has records that no follower has. A run with real clients cannot plan ahead.
+/// Returns the entry that kills a leader while it has records that no follower has. `None` unless the broker is a
+/// running leader, and in a run with real clients, which cannot plan ahead.
 pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, world: Focus) -> Option<Entry> {
     let leads = view.partitions.iter().any(|one| one.leader == Some(broker.id));
     let note = match world.acks() {
@@ -45,13 +47,14 @@ pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, world:
     (leads && broker.process == ProcessState::Running && !world.setup().serves_clients).then_some(entry)
 }
 
-/// A rolling restart and an upgrade. Both are for all brokers.
+/// Returns the entries for a rolling restart and a rolling upgrade of all brokers.
 pub(super) fn rolling_entries(world: &World) -> [Entry; 2] {
     let is_under_way = world.rolling().is_some_and(|rolling| !rolling.is_done);
     [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }).unless(is_under_way, "One is under way already."))
 }
 
-/// Restarts a process with another version, and finalizes. Only a run with versions has these.
+/// Returns the entries that restart a process with another Kafka version, and finalize the upgrade. Empty if the run
+/// does not simulate versions.
 pub(super) fn version_entries(node: NodeId, world: &World) -> Vec<Entry> {
     if !world.uses_versions() {
         return Vec::new();
@@ -64,13 +67,13 @@ pub(super) fn version_entries(node: NodeId, world: &World) -> Vec<Entry> {
     restarts.chain([finalize]).collect()
 }
 
-/// Starts one more broker in the running cluster.
+/// Returns the entry that adds a broker to the running cluster.
 pub(super) fn add_entry(world: &World) -> Entry {
     let is_full = world.first().view().brokers.len() >= Limits::MAX_BROKERS.into();
     act(Command::AddBroker(None)).unless(is_full, "A run can have no more brokers.")
 }
 
-/// Cuts a broker from the clients, or from one other broker.
+/// Builds the submenu that cuts a broker off from the clients, or from one other broker.
 pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
     let from = NodeSet::only(id.into());
     let cut = |label: String, note: &str, to: NodeSet| {
@@ -81,7 +84,7 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
         let both_ways = true;
         entry(label, note, MenuAction::Act(Command::Cut { from, to, both_ways })).unless(is_cut, "It is cut already.")
     };
-    // Also those of other topics, and those that start later.
+    // This includes the clients of other topics, and clients that start later.
     let clients = match parse_action("cut:b1:p,c,s") {
         Ok(Command::Cut { to, .. }) => to,
         _ => NodeSet::default(),
@@ -106,9 +109,9 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
     }
 }
 
-/// The faults of the remote store, if the brokers have one.
+/// Returns the entries that inject faults into the remote store; empty if the brokers have none.
 pub(super) fn store_entries(world: &Focus) -> Vec<Entry> {
-    /// Longer than a broker waits by default.
+    /// The latency of a slow remote read, which is longer than a broker waits by default.
     const SLOW_US: u64 = 700_000;
     if !world.setup().broker.has_remote_store {
         return Vec::new();
@@ -123,7 +126,8 @@ pub(super) fn store_entries(world: &Focus) -> Vec<Entry> {
     vec![act(fault), act(Command::SlowStore(read_us))]
 }
 
-/// Adds a broker, and gives this one its share of the topic. Or empties it, and then removes it.
+/// Returns the entries that change the cluster's membership: add a broker, give `broker` its share of the topic, and
+/// move its replicas away or, if it has none, remove it.
 pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
     let works = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) == ProcessStatus::Running;
     let working: Vec<BrokerId> = view.brokers.iter().filter(works).map(|broker| broker.id).collect();

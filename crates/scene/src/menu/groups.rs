@@ -16,11 +16,12 @@ use partitura_lesson::ViewId;
 
 const HAS_MEMBERS: &str =
     "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";
-/// As `HAS_MEMBERS`, for the entries below the first one.
+/// A short form of `HAS_MEMBERS`, for the menu entries below the first one.
 const HAS_MEMBERS_TOO: &str = "The group has members.";
 const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
-/// The menu of a consumer. An action and its opposite share one place.
+/// Builds the menu of the consumer with the number `wanted`; `None` if it is not in `view`. An action and its opposite
+/// share one slot.
 pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
     let consumer = view
         .consumers
@@ -112,7 +113,7 @@ fn stays_after_close(world: Focus) -> bool {
     stream.is_kafka_streams() && !stream.leaves_on_close && group.consumer.protocol == Protocol::Classic
 }
 
-/// Makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
+/// Returns the entry that makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
 fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
     let usual_us = world.group().application.processing_us;
     let processing_us = match slow_us {
@@ -125,7 +126,7 @@ fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
     })
 }
 
-/// The positions to which a consumer can seek.
+/// Builds the submenu of the offsets to which a consumer can seek. `None` if the consumer is not in `view`.
 pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
     let owner = view.consumers.iter().find(|one| one.node.number() == consumer)?;
     let seek = |to| Command::Seek { consumer, to };
@@ -213,7 +214,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
     }
 }
 
-/// The ways to the views that tell more about a group.
+/// Returns the entries that open the views with more detail about a group.
 fn details() -> [Entry; 4] {
     let open = |view: ViewId, note| entry(view.title(), note, MenuAction::OpenView(view.into()));
     [
@@ -241,7 +242,7 @@ fn standing(group: &GroupView) -> String {
     format!("{state}, consumers: {}, lag: {}.", group.members, grouped(lag))
 }
 
-/// Adds a group, which reads all records independently of the others.
+/// Returns the entry that adds a consumer group, which reads all records independently of the others.
 fn new_group(setup: &Setup) -> Entry {
     const NAMES: [&str; 6] = ["billing", "audit", "search", "alerts", "reports", "archive"];
     let free = NAMES.into_iter().find(|name| !setup.has_group_called(name));
@@ -255,7 +256,7 @@ fn new_group(setup: &Setup) -> Entry {
     entry(format!("Add group {name}"), note, act).unless(full, "No more groups are possible.")
 }
 
-/// The offsets to which the selected group can be reset.
+/// Builds the submenu of the offsets to which the selected group can be reset.
 pub(super) fn reset_menu(view: &ClusterView) -> Menu {
     let group = &view.group.id;
     let all = |spec, why| {
@@ -281,7 +282,8 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
     }
 }
 
-/// Moves the committed offset past one record, which helps with a record that always fails. `None` if there is no lag.
+/// Returns the entry that moves the committed offset past one record, such as a poison pill. `None` if there is no lag
+/// or no committed offset.
 fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let (partition, offset) = (row.index, row.committed.filter(|_| row.lag > 0)? + 1);
     let title = format!("P{partition} to offset {}", grouped(offset));

@@ -19,7 +19,7 @@ use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, ViewId, question_of};
 use partitura_run::symptom::is_cut_off;
 
-/// A menu.
+/// A menu with a heading and entries.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Menu {
     /// The heading of the menu.
@@ -56,9 +56,9 @@ pub enum MenuAction {
     Events(Target),
     /// Explains why the partition has its current leader.
     WhyLeader(u16),
-    /// Opens a view, or a thing in it.
+    /// Opens a view, optionally at a specific element.
     OpenView(Destination),
-    /// Opens a submenu in the same place.
+    /// Replaces the menu with a submenu.
     More(Submenu),
     /// Presents, prints or exports the run.
     MoreEntry(crate::menu::more::MoreEntry),
@@ -68,7 +68,7 @@ pub enum MenuAction {
     Visit(&'static str),
     /// Opens the scenario with that id.
     Open(&'static str),
-    /// Puts another run beside this one: that of the trial with this title, or else the same.
+    /// Starts a comparison with a second run: the trial with this title, or an identical run if `None`.
     Compare(Option<String>),
     /// Opens the search.
     Search,
@@ -76,7 +76,7 @@ pub enum MenuAction {
     File,
     /// Opens a file that was opened before, by its name.
     Reopen(String),
-    /// Opens the editor with a lesson of one's own.
+    /// Opens the editor with the user's own lesson.
     WriteLesson,
     /// Opens the editor with a copy of the open lesson.
     EditCopy,
@@ -112,7 +112,7 @@ pub(super) fn act(command: Command) -> Entry {
 }
 
 impl Entry {
-    /// Adds a sentence to the hint.
+    /// Appends a sentence to the entry's note.
     pub(super) fn also(mut self, sentence: &str) -> Self {
         self.note = format!("{} {sentence}", self.note).trim_end().to_owned();
         self
@@ -176,7 +176,7 @@ fn producers_menu() -> Menu {
     }
 }
 
-/// The menu for `sub`.
+/// Builds the submenu `sub`. `None` if it is for a consumer that is not in `view`.
 #[must_use]
 pub fn more(sub: Submenu, view: &ClusterView) -> Option<Menu> {
     match sub {
@@ -196,7 +196,8 @@ fn slow_disk(world: Focus) -> u64 {
     (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
-/// Crash, stop and pause, or their opposites. The order is the same in every state of the process.
+/// Returns the entries that crash, stop and pause a process, or start and resume it. The order is the same in every
+/// state of the process.
 fn process_entries(node: NodeId, status: ProcessStatus, what: &str) -> Vec<Entry> {
     let fault = |fault| act(Command::Process { node, fault });
     let first = if status.is_gone() {
@@ -213,7 +214,7 @@ fn process_entries(node: NodeId, status: ProcessStatus, what: &str) -> Vec<Entry
     vec![first, stop.if_it_runs(status), pause.if_it_is_there(status)]
 }
 
-/// Cuts a node off from all others, or heals the network.
+/// Returns the entry that cuts a node off from all others, or heals the network if `is_cut`.
 fn cut_entry(node: NodeId, is_cut: bool) -> Entry {
     act(if is_cut {
         Command::Heal
@@ -359,7 +360,8 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
     })
 }
 
-/// Moves the replica in the worst state to a broker without a replica of the partition.
+/// Returns the entry that reassigns a replica to a running broker without one. It picks the first replica whose broker
+/// is not healthy, or else the last. `None` if no broker can take it.
 fn moves(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let status = |id: BrokerId| {
         view.brokers
@@ -393,7 +395,7 @@ fn moves(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
     )
 }
 
-/// The built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
+/// Builds the menu of the built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
 #[must_use]
 pub fn lessons(open: Option<&str>) -> Menu {
     let built_in = BUILT_IN.iter().filter_map(|(id, _)| Some((*id, question_of(id)?)));

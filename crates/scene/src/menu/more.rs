@@ -1,11 +1,11 @@
-//! The menu *More*: the ways to a projector, to slides, to paper and into files.
+//! The menu *More*, with the entries that present, print and export a run.
 
 use super::{Entry, Menu, MenuAction, entry};
 use crate::views::DrawnView;
 use partitura_lesson::ViewId;
 
 partitura_format::table! {
-    /// An entry, with its label and its note.
+    /// An entry of the menu *More*, with its label and its note.
     pub enum MoreEntry: [&'static str; 2] {
         /// Opens the terminal with Kafka's command-line tools.
         Console = ["Console", "Type kafka-topics, kafka-console-producer and Kafka's other tools against this cluster."],
@@ -36,7 +36,7 @@ partitura_format::table! {
     }
 }
 
-/// The menu while that view is open.
+/// Builds the menu *More*. Entries that do not apply to the open `view` are disabled.
 pub fn menu(view: ViewId) -> Menu {
     let one = |more_entry: MoreEntry| {
         let [label, note] = more_entry.row();

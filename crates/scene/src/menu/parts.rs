@@ -11,7 +11,7 @@ use partitura_engine::trace::{ProcessFault, Region};
 use partitura_format::capitalised;
 use partitura_lesson::ViewId;
 
-/// The menu of a part. `inside` is a picture that shows more of it.
+/// Builds the menu of a system part. `inside` is the view that shows the part in detail, if there is one.
 #[must_use]
 pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
     let (title, entries) = match part {

@@ -1,10 +1,10 @@
-//! The menu of a right: it gives the right, or removes an ACL that decides about it.
+//! The menu of a permission, which grants it or removes an ACL that allows or denies it.
 
 use super::{Menu, MenuAction, entry};
 use partitura_engine::sim::{Command, World};
 use partitura_run::why::permission_text;
 
-/// The menu of the right with that index among the needed ones.
+/// Builds the menu of the permission at `index` among those that the clients need. `None` if the index is out of range.
 pub(super) fn menu(index: u16, world: &World) -> Option<Menu> {
     let right = crate::permissions::needed(world).into_iter().nth(index.into())?;
     let mut entries = Vec::new();

@@ -1,4 +1,4 @@
-//! The cures of a bottleneck as trials.
+//! Turns the remedies for a bottleneck into trials: the same run with other settings.
 
 use super::result::Trial;
 use partitura_engine::setup::Scope;
@@ -6,14 +6,14 @@ use partitura_engine::sim::Focus;
 use partitura_run::Run;
 use partitura_run::symptom::{Bottleneck, Cure};
 
-/// The trials for that bottleneck. They may be beyond the limits of a run.
+/// Returns a trial for each remedy for `bottleneck`. A trial may exceed the limits of a run.
 pub(super) fn cures(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
     let focus = run.world().on(bottleneck.topic, bottleneck.group);
     let cures = bottleneck.cures(run.world()).into_iter();
     cures.filter_map(|cure| trial(run, focus, cure)).collect()
 }
 
-/// `None` if it would change nothing.
+/// Builds the trial that applies a remedy. `None` if it would change nothing, or has an invalid value.
 fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
     let (mut settings, mut after, mut before) = (Vec::new(), Vec::new(), Vec::new());

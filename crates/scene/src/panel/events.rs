@@ -13,8 +13,8 @@ use std::rc::Rc;
 
 /// An event as text.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct EventRow {
-    /// The event's id.
     pub id: EventId,
     /// The time of the event, to the microsecond.
     pub moment: String,
@@ -37,11 +37,11 @@ pub enum EventFilter {
 /// A chain of causes with the values of the settings in it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Explanation {
-    /// The chain.
+    /// The chain of events that caused the explained event.
     pub why: Why,
     /// Names and values of the settings in the chain.
     pub values: Vec<(&'static str, String)>,
-    /// The right that a refusal in the chain is about.
+    /// The permission behind an authorization failure in the chain, if there is one.
     pub right: Option<PermissionStatus>,
 }
 
@@ -63,18 +63,18 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
     Explanation { why, values, right }
 }
 
-/// The event with that id, unless the run has forgotten it.
+/// Returns the event with this id, or `None` if the run no longer retains it.
 pub fn find(run: &Run, id: EventId) -> Option<Event> {
     let kept = || run.projections().milestones.newest_first().find(|event| event.id == id);
     run.world().trace().get(id).or_else(kept).copied()
 }
 
-/// Most events in the list.
+/// The maximum number of events in the list.
 const MAX_ROWS: usize = 40;
-/// Most events that are searched for those about one thing.
+/// The maximum number of recent events that are scanned for matches.
 const SEARCHED: usize = 20_000;
 
-/// The last events, the newest first. `about` narrows them to one thing in the picture.
+/// Returns the rows of the latest events, the newest first. `about` narrows them to one element of the picture.
 pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[EventRow]> {
     let focus = run.focus();
     let topic = focus.topic_id();
@@ -92,7 +92,7 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
     }
 }
 
-/// Whether the person did that, and not the scenario.
+/// Whether the event is an action of the user, and not of the scenario.
 fn is_yours(event: &Event, run: &Run) -> bool {
     let acted = || match run.feed() {
         Some(feed) => feed.has_action_at(event.at),

@@ -17,7 +17,7 @@ pub struct LagRow {
     pub out_per_s: String,
     /// The expected time until the lag is gone: `3 s`, `never` or `–`.
     pub gone: String,
-    /// The reason for `never`.
+    /// The reason why the lag never drains, if `gone` is `never`.
     pub reason: Option<&'static str>,
 }
 
@@ -41,7 +41,7 @@ impl LagRow {
     }
 }
 
-/// One row per partition.
+/// Returns the rows of the lag table, one per partition.
 #[must_use]
 pub fn rows(drains: &[Drain]) -> Vec<LagRow> {
     let row = |drain: &Drain| {
@@ -81,7 +81,7 @@ pub fn cure(why: NeverWhy) -> &'static str {
     }
 }
 
-/// The remedies for all reasons in the list, each once.
+/// Returns the remedies for all lags in `all` that never drain, without duplicates.
 #[must_use]
 pub fn cures(all: &[Drain]) -> Vec<&'static str> {
     let mut said = Vec::new();

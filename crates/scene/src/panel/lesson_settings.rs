@@ -1,4 +1,5 @@
-//! What a lesson is about, for the top of *Settings*: what its controls, its variants and its script change.
+//! Collects the settings that a lesson is about, for the top of the panel *Settings*: those that its controls, variants
+//! and script change.
 
 use super::result::{Trial, variants};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
@@ -6,7 +7,7 @@ use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::{ControlChange, ControlKind, Scenario, Target};
 use partitura_run::Run;
 
-/// The settings and the variants of a lesson. All is empty for a run without steps and variants.
+/// The settings and variants that a lesson is about. All fields are empty for a run without steps and variants.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LessonSettings {
     /// The settings of the cluster, and of the topic and the group that are shown. The most important one is first.
@@ -57,7 +58,7 @@ impl LessonSettings {
                     .iter()
                     .any(|action| action.at_us == *at_us && action.command == *command)
             };
-            // The value of this moment is not enough, because the script may change it later.
+            // Comparing the current value is not enough, because the script may change it later.
             let has_value = |(scoped, value): &(ScopedSetting, String)| {
                 let mut with_it = plan.clone();
                 with_it.set(scoped.clone(), value).is_ok() && with_it.settings == plan.settings
@@ -74,7 +75,8 @@ impl LessonSettings {
     }
 }
 
-/// The settings of the controls, of the variants, those that steps point at, and those of the script, with repeats.
+/// Returns the settings that a lesson's controls, variants and script change, or that its steps highlight. May contain
+/// duplicates.
 fn changed(run: &Run) -> Vec<ScopedSetting> {
     let Scenario {
         steps, variants, setup, ..
@@ -131,7 +133,7 @@ fn setting_of(command: &Command, setup: &Setup) -> Option<ScopedSetting> {
         (_, Command::Group { group, .. }) => (Some(&**group), Setting::CONSUMERS),
         (name, action) => (name, Setting::of_command(action)?.0),
     };
-    // An action without a name is only for the first topic or group.
+    // An action that names no topic or group applies only to the first one.
     let of = (setting.scope() != Scope::Run).then(|| name.unwrap_or(setup.default_name(setting.scope())).to_owned());
     Some(ScopedSetting { setting, of })
 }

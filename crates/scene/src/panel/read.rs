@@ -12,9 +12,9 @@ use std::rc::Rc;
 pub struct ReadRow {
     /// The id of the `RecordProcessed` event.
     pub id: u64,
-    /// The letters and the colour of its subject.
+    /// The letters and colour of the record's subject.
     pub key: KeyMark,
-    /// The name of its subject.
+    /// The name of the record's subject.
     pub subject: String,
     /// The text of the record.
     pub text: String,
@@ -22,7 +22,7 @@ pub struct ReadRow {
     pub written: bool,
     /// Partition and consumer, such as `P2 · c1`.
     pub source: String,
-    /// The sequence number of the later record that was processed earlier, if this one is late.
+    /// If this record was processed out of order, the sequence number of the later record that overtook it.
     pub after: Option<u32>,
     /// The record's sequence number within its subject.
     pub sequence: u32,
@@ -50,8 +50,8 @@ pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[Read
     run.projections().reading.in_order(about).map(row).collect()
 }
 
-/// Subjects to which the rows can be narrowed: the first keys of the workload, and the chosen one even if the
-/// workload has other keys now.
+/// Returns the subjects that the rows can be filtered by: the first keys of the workload, and `about` even if it is no
+/// longer in the workload.
 pub fn subjects(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
     let keys = run.focus().keys();
     let known = keys.iter().filter(|key| key.index() < ProcessedRecords::SUBJECTS);

@@ -15,9 +15,9 @@ use partitura_run::plan::{Action, Plan};
 use partitura_run::symptom::Bottleneck;
 use std::rc::Rc;
 
-/// A line of the ledger: a measure and its texts in this panel.
+/// A line of the ledger in the panel *Result*: a metric with its label and explanation.
 pub struct ResultLine {
-    /// What it counts.
+    /// The metric that the line shows.
     pub measure: &'static Measure,
     /// The label of the line.
     pub name: &'static str,
@@ -25,7 +25,7 @@ pub struct ResultLine {
     pub about: &'static str,
     /// The column whose records can be listed. `None` if the metric has no list of records.
     pub column: Option<LedgerColumn>,
-    /// Whether a count above zero is bad news.
+    /// Whether a count above zero indicates a problem.
     pub is_bad: bool,
 }
 
@@ -78,13 +78,13 @@ lines! {
 }
 
 impl ResultLine {
-    /// Whether that count is drawn in red.
+    /// Whether `count` is drawn in red, because it shows a problem that the lesson does not intend.
     #[must_use]
     pub fn is_fault(&self, count: u64, intended: IntendedSymptoms) -> bool {
         self.is_bad && count > 0 && !intended.has(IntendedSymptom::of_measure(self.measure))
     }
 
-    /// A metric of this line, or a difference of two, with its unit.
+    /// Formats a value of this line's metric, or a difference of two values, as a duration or a count.
     #[must_use]
     pub fn written(&self, metric: u64) -> String {
         if self.measure == Measure::P99_US {
@@ -94,7 +94,7 @@ impl ResultLine {
         }
     }
 
-    /// Whether only a simulated application can tell its metric.
+    /// Whether the line's metric is known only for simulated applications.
     #[must_use]
     pub fn needs_application(&self) -> bool {
         [
@@ -123,10 +123,11 @@ impl ResultLine {
     }
 }
 
-/// The values of all [`LINES`].
+/// The values of all [`LINES`], in the same order.
 pub type ResultMetrics = [u64; LINES.len()];
 
-/// The current ledger of a run. The lines about writing are those of the [origin](Focus::origin) of the records.
+/// Reads the current ledger values of a run. The lines about producing refer to the [origin](Focus::origin) of the
+/// records.
 #[must_use]
 pub fn metrics(world: Focus) -> ResultMetrics {
     let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
@@ -136,13 +137,13 @@ pub fn metrics(world: Focus) -> ResultMetrics {
     })
 }
 
-/// Maximum number of records listed for a column.
+/// The maximum number of records listed for a ledger column.
 pub const LISTED: usize = 200;
 
-/// A record in the list of a column.
+/// A record in the list for a ledger column, such as the lost records.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LedgerRow {
-    /// The letters and the colour of its subject.
+    /// The letters and colour of the record's subject.
     pub key: KeyMark,
     /// The record's subject and its sequence number.
     pub subject: String,
@@ -158,10 +159,10 @@ pub struct LedgerRow {
 
 /// The count for one subject, merged from all consumers.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct MergedRow {
     /// The subject's letters and colour.
     pub key: KeyMark,
-    /// The subject's name.
     pub subject: String,
     /// Records sent about the subject.
     pub sent: u64,
@@ -197,7 +198,7 @@ pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
     subjects.iter().take(MERGED).map(row).collect()
 }
 
-/// The first records of a column, at most [`LISTED`].
+/// Returns the first records of a ledger column, at most [`LISTED`].
 #[must_use]
 pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
     let world = run.focus();
@@ -225,11 +226,11 @@ pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow
 /// The ledger of the first run, kept for comparison while the same run is played with other settings.
 #[derive(Debug, Clone, PartialEq)]
 pub struct KeptResult {
-    /// The plan of that run.
+    /// The plan of the run whose result is kept.
     pub plan: Plan,
     /// The virtual time at which the metrics were read.
     pub at_us: Micros,
-    /// The metrics.
+    /// The values of all ledger lines at `at_us`.
     pub metrics: ResultMetrics,
 }
 
@@ -248,7 +249,7 @@ impl KeptResult {
 /// The same run with other settings: one changed setting, or a variant from the scenario file.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Trial {
-    /// The difference: `acks=1`, or the variant's title.
+    /// The title that names the difference: `acks=1`, or the variant's title.
     pub title: String,
     /// The value in the first run, such as `acks=all`.
     pub before: String,
@@ -311,7 +312,7 @@ const TRIED: [(&Setting, &[&str]); 4] = [
     (Setting::ENABLE_IDEMPOTENCE, &["false", "true"]),
 ];
 
-/// The variants of the scenario.
+/// Returns the variants of the plan's scenario as trials.
 #[must_use]
 pub fn variants(first: &Plan) -> Vec<Trial> {
     let variants = first.scenario.variants.iter().map(|variant| Trial {
@@ -331,8 +332,8 @@ pub fn variants(first: &Plan) -> Vec<Trial> {
     variants.collect()
 }
 
-/// The trials for a run: the variants of its scenario, then single settings of the topic that is shown. If the run
-/// has a `bottleneck`, only what helps against that follows the variants.
+/// Returns the trials for a run: the variants of its scenario, then changes of single settings of the shown topic. If
+/// the run has a `bottleneck`, its remedies replace those single changes.
 #[must_use]
 pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec<Trial> {
     let Ok(setup) = first.setup() else {

@@ -4,7 +4,7 @@
 /// The highest slider position.
 pub const WAY: u32 = 1000;
 
-/// A range of values.
+/// The range of a slider, which maps its positions to the values of a setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scale {
     /// The smallest value.

@@ -3,7 +3,7 @@
 use partitura_engine::setup::Setting;
 use tiny_sort::stable::sort_by_key;
 
-/// The settings that have all words of the query, the best first. None for a query without a word.
+/// Returns the settings that match all words of `query`, the best match first. Empty if the query has no words.
 pub fn search(query: &str) -> Vec<&'static Setting> {
     let wanted = words(query);
     if wanted.is_empty() {
@@ -16,7 +16,7 @@ pub fn search(query: &str) -> Vec<&'static Setting> {
     found.into_iter().map(|(_, setting)| setting).collect()
 }
 
-/// In lower case. `max.poll`, `MAX_POLL` and `max poll` have the same ones.
+/// Splits `text` into lower-case words, so `max.poll`, `MAX_POLL` and `max poll` give the same result.
 fn words(text: &str) -> Vec<String> {
     let words = text
         .split(|letter: char| !letter.is_alphanumeric())
@@ -24,8 +24,9 @@ fn words(text: &str) -> Vec<String> {
     words.map(str::to_lowercase).collect()
 }
 
-/// Lower is better: the words that are not in the name, then the length of a name that has all of them, or 0 for the
-/// name itself.
+/// Ranks a search match, where lower is better. The first number counts the query words that are not in the setting's
+/// name. If there are none, the second is the name's length, or 0 for an exact match. `None` if the setting does not
+/// match.
 fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
     let has = |words: &[String], start: &str| words.iter().any(|word| word.starts_with(start));
     let name = words(setting.name);

@@ -8,7 +8,7 @@ use partitura_lesson::ViewId;
 pub struct Section {
     /// The text of the heading.
     pub title: &'static str,
-    /// The names of the settings, most important first.
+    /// The section's settings, the most important first.
     pub settings: &'static [&'static Setting],
     /// The extra content below the settings.
     pub below: Below,
@@ -366,7 +366,7 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
 
 fn own(view_id: ViewId) -> &'static [Section] {
     match view_id {
-        // A run has each of these views only if it has their parts.
+        // A run offers each of these views only if it has the systems that the view shows.
         ViewId::OtherBrokers => &OTHER_BROKERS,
         ViewId::Outbox | ViewId::Schemas => &SERVICE,
         ViewId::Windows | ViewId::Join => &STREAMS,

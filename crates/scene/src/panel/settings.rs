@@ -4,7 +4,7 @@ use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting, notes};
 use partitura_run::Run;
 
-/// The settings of a run.
+/// The values of a run's settings, as text for the panel *Settings*.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Values {
     /// The current value by setting name.
@@ -19,11 +19,11 @@ pub struct Values {
     pub changes: usize,
     /// Settings that Kafka accepts but does not apply as written. One sentence each, without a full stop.
     pub notes: Vec<String>,
-    /// The topic whose values these are, if there are several.
+    /// The topic that these values belong to, if the run has several topics.
     pub topic: Option<String>,
-    /// The group whose values these are, unless they are those of all groups.
+    /// The group that these values belong to; `None` if they apply to all groups.
     pub group: Option<String>,
-    /// Whether they are a design for a challenge, which gives most settings.
+    /// Whether the settings are a design for a challenge, which prescribes most of them.
     pub is_design: bool,
 }
 

@@ -1,4 +1,4 @@
-//! What became of the records of real clients, for the panel *Result*. It has only what a broker can know.
+//! The outcome of the records of real clients, for the panel *Result*. It covers only what a broker can know.
 
 use crate::palette::Palette;
 use crate::real_clients::{LONG_NAME, client_name};
@@ -8,51 +8,51 @@ use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopic
 use partitura_engine::trace::{DeliveryOutcome, Repeat};
 use partitura_run::real_client;
 
-/// The verdict of `partitura serve`, at the moment of the picture.
+/// The audit of real clients' records that `partitura serve` reports, at the time that the picture shows.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Verdict {
     /// The sums over all topics.
     pub lines: Vec<VerdictLine>,
     /// The sums of each topic. Empty if there is only one.
     pub topics: Vec<ExternalTopicReport>,
-    /// The name of each client, and what it has done.
+    /// The name of each client, and a summary of its activity.
     pub clients: Vec<(String, String)>,
 }
 
 /// One metric of a [`Verdict`].
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct VerdictLine {
     /// The metric's field in the verdict's JSON.
     pub id: &'static str,
-    /// The metric's label.
     pub name: &'static str,
-    /// What it counts.
+    /// A short explanation of what the metric counts.
     pub about: &'static str,
     /// Number of records.
     pub count: u64,
-    /// Whether that is bad news.
+    /// Whether the count indicates a fault.
     pub is_fault: bool,
-    /// The first of these records, if they can be listed.
+    /// The first of the counted records, if they can be listed.
     pub records: Vec<VerdictRecord>,
 }
 
 /// A record that was lost or stored twice.
 #[derive(Debug, Clone, PartialEq)]
 pub struct VerdictRecord {
-    /// The letters and the colour of its key.
+    /// The letters and colour of the record's key.
     pub mark: Option<KeyMark>,
     /// The record's key, or `no key`.
     pub key: String,
-    /// Such as `orders-2 @ 41`.
+    /// The record's topic, partition and offset, such as `orders-2 @ 41`.
     pub place: String,
-    /// The record's bytes, unless the log no longer knows them.
+    /// The location of the record's bytes; `None` if the log no longer has it.
     pub content: Option<RealRecordPlace>,
-    /// The event after which it was lost.
+    /// The event after which the record was lost.
     pub lost_by: Option<EventId>,
 }
 
 impl Verdict {
-    /// Reads a world.
+    /// Builds the verdict from the current state of `world`.
     #[must_use]
     pub fn new(world: &World, palette: &Palette) -> Self {
         let report = world.external_report();

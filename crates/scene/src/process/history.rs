@@ -2,7 +2,7 @@
 
 use partitura_engine::trace::MemberDoes;
 
-/// The state of a member as a word, which is also its CSS class, and its meaning.
+/// Returns the name of a member's state, which is also its CSS class, and an explanation of the state.
 pub fn member_state(does: MemberDoes) -> (&'static str, &'static str) {
     match does {
         MemberDoes::Gone => ("gone", "not running"),

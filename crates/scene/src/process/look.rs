@@ -5,7 +5,7 @@ use partitura_draw::Ink;
 use partitura_draw::symbols::Mood;
 
 impl ProcessStatus {
-    /// How the symbol of a consumer shows it.
+    /// Returns the appearance of a consumer's symbol in this status.
     pub(crate) fn mood(self, has_partitions: bool) -> Mood {
         match self {
             Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,
@@ -17,7 +17,7 @@ impl ProcessStatus {
         }
     }
 
-    /// The colour of its card and its words in a picture.
+    /// Returns the colour of the process's card and status label in a picture.
     pub(crate) fn ink(self) -> Ink {
         match self {
             Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
@@ -26,7 +26,7 @@ impl ProcessStatus {
         }
     }
 
-    /// The CSS class for the colour of its badge; `None` for a plain one.
+    /// Returns the CSS class for the colour of the status badge; `None` for a plain badge.
     pub fn badge_class(self) -> Option<&'static str> {
         match self {
             Self::Idle | Self::Removed => None,

@@ -1,4 +1,4 @@
-//! The state of a process, as words, colours and buttons. Every view and menu takes them from here.
+//! The state of a process as labels, colours and buttons, shared by all views and menus.
 
 pub mod history;
 mod look;
@@ -31,7 +31,7 @@ pub enum ProcessStatus {
     Stalled,
     /// A consumer that commits what it has processed, and leaves the group.
     Leaving,
-    /// In a controlled shutdown.
+    /// A process that is in a controlled shutdown.
     Stopping,
     /// A broker that a network cut separates from most other brokers.
     CutOff,
@@ -56,9 +56,9 @@ pub enum ProcessStatus {
 /// The button that starts, resumes or kills a process.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ProcessSwitch {
-    /// `Start`, `Resume` or `Crash`.
+    /// The button's label: `Start`, `Resume` or `Crash`.
     pub label: &'static str,
-    /// What a click does.
+    /// The command that a click sends to the run.
     pub command: Command,
 }
 
@@ -99,7 +99,8 @@ impl ProcessStatus {
         world.process_of(node).map_or(usual, Self::from)
     }
 
-    /// The process comes first, then the network, then the registration. `view` has the cuts of the network.
+    /// Returns a broker's status. A process that is paused or gone takes precedence over a network cut in `view`, and a
+    /// cut over being fenced.
     pub fn from_broker(broker: &BrokerView, view: &ClusterView) -> Self {
         match Self::from(broker.process) {
             status if !status.runs() => status,
@@ -109,7 +110,8 @@ impl ProcessStatus {
         }
     }
 
-    /// The process comes first, then the application, then the membership.
+    /// Returns a consumer's status. The state of the process takes precedence over that of the application, and that
+    /// over group membership.
     pub fn from_consumer(consumer: &ConsumerView) -> Self {
         match consumer.process {
             ProcessState::Crashed | ProcessState::DiskLost | ProcessState::PoweredOff => Self::Crashed,
@@ -126,7 +128,8 @@ impl ProcessStatus {
         }
     }
 
-    /// For a picture of who works. `is_busy` says whether the process has a record.
+    /// Returns a worker's status: working or idle, unless the process is paused or gone. `is_busy` says whether it is
+    /// processing a record.
     pub fn from_work(process: ProcessState, is_busy: bool) -> Self {
         match Self::from(process) {
             status if !status.runs() => status,
@@ -135,7 +138,7 @@ impl ProcessStatus {
         }
     }
 
-    /// For a consumer that is shown as an application, without the state of its group.
+    /// Returns the status of a consumer that is shown as an application, ignoring the state of its group.
     pub fn from_application(consumer: &ConsumerView) -> Self {
         match Self::from(consumer.process) {
             status if !status.runs() => status,
@@ -144,7 +147,7 @@ impl ProcessStatus {
         }
     }
 
-    /// Whether there is no process. A paused one is still there.
+    /// Whether the process no longer exists. A paused process still exists.
     pub fn is_gone(self) -> bool {
         matches!(
             self,
@@ -157,7 +160,7 @@ impl ProcessStatus {
         !self.is_gone() && self != Self::Paused
     }
 
-    /// Starts a process that is gone, resumes one that is paused, and kills one that runs.
+    /// Returns the button that starts a process that is gone, resumes a paused one, or kills a running one.
     pub fn switch(self, node: NodeId) -> ProcessSwitch {
         let (label, fault) = match self {
             Self::Paused => ("Resume", ProcessFault::Resume),

@@ -1,4 +1,4 @@
-//! The state of a process in words.
+//! Labels and explanations for the state of a process.
 
 use super::ProcessStatus;
 use partitura_engine::observe::BrokerView;
@@ -30,7 +30,8 @@ impl ProcessStatus {
         words.to_owned()
     }
 
-    /// The words for a broker in that state: `cut off, fenced`. The controller fences a broker only when it notices.
+    /// Returns the status label of a broker, such as `cut off, fenced`. Fencing is listed separately, because the
+    /// controller fences a broker only once it notices the failure.
     pub fn broker_text(self, broker: &BrokerView) -> String {
         if broker.unfenced || matches!(self, Self::Fenced | Self::Removed) {
             self.words()
@@ -39,7 +40,7 @@ impl ProcessStatus {
         }
     }
 
-    /// The status in a word, where it does not matter how a process has ended: `down`.
+    /// Returns the status label, with `down` for a process that has ended for any reason except removal.
     pub fn simple_words(self) -> String {
         if self.is_gone() && self != Self::Removed {
             "down".to_owned()
@@ -48,12 +49,12 @@ impl ProcessStatus {
         }
     }
 
-    /// The status in [words](Self::words); `None` if there is nothing to report.
+    /// Returns the [status label](Self::words); `None` if there is nothing to report.
     pub fn notice(self) -> Option<String> {
         (self != Self::Running).then(|| self.words())
     }
 
-    /// The notice for a narrow box; `None` if there is nothing to report.
+    /// Returns a status label for a narrow box; `None` if there is nothing to report.
     pub(crate) fn short_notice(self) -> Option<String> {
         match self {
             Self::Stalled => Some("hangs".to_owned()),

@@ -1,15 +1,15 @@
-//! What a picture can say about real clients.
+//! Display names for real clients in pictures.
 
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::{Focus, World};
 use partitura_format::shortened_among;
 
-/// The most characters of a `client.id` on a card.
+/// The maximum length of a `client.id` on a card, in characters.
 pub(crate) const SHORT_NAME: usize = 19;
-/// The most characters of a `client.id` in a list or a sentence.
+/// The maximum length of a `client.id` in a list or a sentence, in characters.
 pub(crate) const LONG_NAME: usize = 36;
 
-/// A `client.id` as a label of at most that many characters. The id can be empty, or of any length.
+/// Formats a `client.id`, which can be empty or of any length, as a label of at most `most` characters.
 pub(crate) fn client_name(world: &World, client_id: &str, most: usize) -> String {
     match client_id {
         "" => "no client.id".to_owned(),
@@ -22,7 +22,8 @@ pub(crate) fn consumer_name(real_name: Option<String>, node: NodeId) -> String {
     real_name.unwrap_or_else(|| format!("consumer {}", node.number()))
 }
 
-/// Whether no simulated producer writes to the topic. No broker knows the buffer or the partitioner of a real one.
+/// Whether the run serves real clients and no simulated producer writes to the topic. A broker cannot see the buffer or
+/// the partitioner of a real producer.
 #[must_use]
 pub fn has_only_real_producers(topic: Focus) -> bool {
     topic.setup().serves_clients && topic.topic().producers == 0
@@ -43,7 +44,7 @@ pub(crate) fn member_names(group: Focus) -> Option<String> {
     Some(and_more(format!("group of {first}"), more))
 }
 
-/// `shop`, or `shop and 2 more`.
+/// Appends the count of further items to a name: `shop`, or `shop and 2 more`.
 pub(crate) fn and_more(first: String, more: usize) -> String {
     match more {
         0 => first,

@@ -1,42 +1,44 @@
-//! A lesson with the two keys of a remote control. Each step asks, plays its clip, and makes its point.
+//! Steps through a lesson with the two keys of a presenter's remote. Each step asks its question, plays its clip, and
+//! shows its takeaway.
 
 use partitura_engine::base::Micros;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 
-/// How far the open step has come.
+/// The phase of the current lesson step on a slide.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Beat {
-    /// The question while it is open, and then the clip.
+    /// The slide shows the question while it is open, and then the clip.
     #[default]
     Watch,
-    /// The answer, or the sentence to keep.
+    /// The slide shows the answer, or the step's takeaway.
     Point,
     /// The summary after the last step.
     Remember,
 }
 
-/// What a key leads to.
+/// The effect of pressing the forward or back key during a presentation.
 pub enum Move {
-    /// The playback carries this out.
+    /// Executes this intent on the playback.
     Do(Intent),
-    /// The slide shows that beat. The run stays where it is.
+    /// Shows this phase of the step, without moving the run.
     Show(Beat),
-    /// Skips the rest of the clip, which ends at that moment, and shows the point.
+    /// Skips to the end of the clip at this virtual time, and shows the step's takeaway.
     Finish(Micros),
     /// The lesson is over, and the next one opens.
     NextLesson,
 }
 
 impl Beat {
-    /// The forward key, if the first `steps` steps of the lesson are presented. Outside of a lesson it plays and pauses.
+    /// Returns the effect of the forward key when only the first `steps` steps of the lesson are presented. Outside a
+    /// lesson, the key plays and pauses.
     pub fn forward(self, playback: &Playback, steps: usize) -> Move {
         let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
             return Move::Do(Intent::TogglePlay);
         };
         let scenario = playback.run().scenario();
-        // After a use of the control, the clip and its point are over.
+        // Once the step's control has been used, the clip and its takeaway count as shown.
         let beat = if playback.control_use().is_some() && self == Self::Watch {
             Self::Point
         } else {
@@ -54,7 +56,7 @@ impl Beat {
         }
     }
 
-    /// The back key. From the point of a step, it plays the clip again.
+    /// Returns the effect of the back key. From a step's takeaway, it replays the clip.
     pub fn back(self, playback: &Playback) -> Move {
         match self {
             _ if !playback.is_lesson() => Move::Do(Intent::Skip { forward: false }),

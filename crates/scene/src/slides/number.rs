@@ -1,4 +1,4 @@
-//! The one number of a slide.
+//! Chooses the single metric that a slide shows.
 
 use partitura_engine::observe::Measure;
 use partitura_engine::trace::DeliveryOutcome;
@@ -6,7 +6,7 @@ use partitura_format::{capitalised, grouped};
 use partitura_run::Run;
 use partitura_run::units::with_unit;
 
-/// What a teacher can choose besides the lag: the name on the slide, and the measure.
+/// The metrics that a teacher can show instead of the lag, each with its label on the slide.
 const OTHERS: [(&str, &Measure); 4] = [
     (DeliveryOutcome::Lost.words(), Measure::LOST),
     (DeliveryOutcome::StoredTwice.words(), Measure::DUPLICATED),
@@ -14,7 +14,8 @@ const OTHERS: [(&str, &Measure); 4] = [
     ("Latency p99", Measure::P99_US),
 ];
 
-/// Name and value of the number after `turns` presses of its button. The lag is first, and follows the last one again.
+/// Returns the label and value of the slide's metric after `turns` presses of its button. The metrics cycle, starting
+/// with the lag.
 pub fn chosen(run: &Run, turns: usize) -> (String, String) {
     let other = (turns % (OTHERS.len() + 1)).checked_sub(1).map(|index| OTHERS[index]);
     match other {

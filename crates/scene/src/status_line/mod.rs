@@ -11,31 +11,31 @@ use partitura_run::preset::Preset;
 use partitura_run::symptom::{BottleneckCause, Symptom, SymptomArea, SymptomKind, Symptoms};
 use partitura_run::{Action, Side};
 
-/// A lasting event of an earlier step is shown for this long, outside of the lesson.
+/// How long an event with a lasting effect is still shown, outside lesson mode, if it happened before the current step.
 const LASTING_US: Micros = 15_000_000;
-/// Bad news comes before a warning for this long.
+/// How long a bad event takes precedence over a symptom that is only a warning.
 const FRESH_US: Micros = 3_000_000;
-/// Other news stands beside a symptom for this long.
+/// How long a good event is shown beside a symptom.
 const BESIDE_US: Micros = 10_000_000;
 
-/// What the page says about one run at one moment.
+/// The status line above the picture, for one run at one moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusLine {
     /// The line's colour. It is never good while there is a fault.
     pub tone: HeadlineTone,
     /// One sentence without a full stop.
     pub text: String,
-    /// The time of its event; `None` for a symptom, which is about now.
+    /// The time of the reported event; `None` for a symptom, which describes the present.
     pub at_us: Option<Micros>,
-    /// An event that a symptom has taken the place of: `Broker 2 now leads P1`.
+    /// A recent event that is shown beside the symptom that displaced it: `Broker 2 now leads P1`.
     pub beside: Option<String>,
     /// The status line for a screen reader. It has no number that changes all the time.
     pub announcement: String,
 }
 
 impl StatusLine {
-    /// `symptoms` are those of that side. `None` if there is nothing to report, and while a question is open: the line
-    /// could be its answer.
+    /// Builds the status line of the run on `side` from its `symptoms`. `None` if there is nothing to report, or while
+    /// a lesson question is open, because the line could reveal the answer.
     pub fn from_playback(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         if playback.is_asking() {
             return None;
@@ -63,7 +63,7 @@ impl StatusLine {
             let loose = (!playback.is_lesson())
                 .then(|| Board::from_run(run).next_step())
                 .flatten();
-            // The rate and the keys of a challenge are given, and so are no news.
+            // A challenge prescribes the rate and the keys, so they are not worth reporting.
             let is_calm =
                 run.scenario().challenge.is_some() && news.is_none_or(|news| news.tone == HeadlineTone::Plain);
             let text = loose.or(is_calm.then(|| "Your design at work".to_owned()));
@@ -77,12 +77,12 @@ impl StatusLine {
         if playback.is_lesson() {
             return Some(Self::without_count(symptom, symptoms));
         }
-        // Bad news would say the same as the symptom.
+        // A bad event would only repeat the symptom.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a symptom of its consumers.
         let beside = beside.filter(|_| symptom.kind.area() != SymptomArea::Reading);
         let line = Self::from_symptom(symptom, symptoms, beside);
-        // The crash with `acks=all` is played for what does not happen.
+        // The point of the crash preset with `acks=all` is that nothing is lost, so the line says so.
         let is_safe_crash = |tried: &Tried| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
         let has_lost = symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         match playback.tried().is_some_and(is_safe_crash) && !has_lost {
@@ -99,8 +99,8 @@ impl StatusLine {
         }
     }
 
-    /// The caption of the open step. Before the first one it is the worst symptom, unless that is only the result of an
-    /// earlier step, or is about consumers in a picture of the brokers.
+    /// Returns the current caption of the lesson step. Before the first caption, returns the worst symptom, skipping
+    /// those left over from an earlier step and, in the view *Brokers*, those of consumers.
     fn from_story(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
         let Some(caption) = playback.caption() else {
             let is_past = |kind| matches!(kind, SymptomKind::RecordsLost | SymptomKind::SendsFail);
@@ -116,7 +116,7 @@ impl StatusLine {
         Some(line)
     }
 
-    /// A lesson has its counter and its picture for numbers. A second count of records would only compete with them.
+    /// Reports a symptom without its record count, which would compete with the lesson's own counter and picture.
     fn without_count(symptom: &Symptom, symptoms: &Symptoms) -> Self {
         Self {
             text: symptoms.without_count(symptom),
@@ -124,7 +124,7 @@ impl StatusLine {
         }
     }
 
-    /// For one of two runs: says so if only the other one has lost acknowledged records.
+    /// In a comparison, adds that no acknowledged record is lost if only the other run has lost some.
     #[must_use]
     pub fn beside_other_run(self, own: &Symptoms, other: &Symptoms) -> Self {
         let has_lost = |symptoms: &Symptoms| symptoms.of_kind(SymptomKind::RecordsLost).is_some();
@@ -134,8 +134,8 @@ impl StatusLine {
         }
     }
 
-    /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
-    /// that the step shows takes its place, and a title that would give an answer away is left out.
+    /// Builds the headline of a slide. In a lesson, this is the step's title with the status line beside it. Only an
+    /// event that the step shows replaces the title, and a title that would reveal an answer is omitted.
     pub fn for_slide(playback: &Playback, symptoms: &Symptoms) -> Self {
         let line = Self::from_playback(playback, Side::Left, symptoms).map(|line| Self { beside: None, ..line });
         match (line, playback.title_of(playback.step_number())) {
@@ -150,7 +150,7 @@ impl StatusLine {
         }
     }
 
-    /// A line that is neither good nor bad news.
+    /// Creates a status line with a neutral tone.
     pub fn plain(text: &str) -> Self {
         Self {
             tone: HeadlineTone::Plain,
@@ -161,7 +161,8 @@ impl StatusLine {
         }
     }
 
-    /// Says that the design falls behind, and why. A lesson has its own words for that, and a worse fault comes first.
+    /// Reports that the design falls behind, and why. `None` in a lesson, which has its own text for that, and if there
+    /// is a worse fault.
     fn from_design(playback: &Playback, side: Side, symptoms: &Symptoms) -> Option<Self> {
         if playback.is_lesson() {
             return None;

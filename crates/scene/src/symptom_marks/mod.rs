@@ -1,4 +1,4 @@
-//! [Symptoms](partitura_run::symptom) as the views mark them: a few words on the thing that they are about.
+//! Draws [symptoms](partitura_run::symptom) as badges: a short label on the element that they concern.
 
 use partitura_draw::Ink;
 use partitura_draw::symbols::Badge;
@@ -20,12 +20,12 @@ pub(crate) fn intended_symptom_ink(symptom: IntendedSymptom, intended: IntendedS
     if intended.has(symptom) { Ink::Soft } else { Ink::Bad }
 }
 
-/// A badge on a thing that has a symptom.
+/// A badge on an element that has a symptom.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SymptomMark {
-    /// The mark's colour and its symbol.
+    /// The severity, which determines the badge's colour and symbol.
     pub severity: Severity,
-    /// A few words: `no leader`.
+    /// A short label, such as `no leader`.
     pub label: String,
     /// The whole sentence, for a tooltip and for screen readers.
     pub sentence: String,
@@ -42,13 +42,15 @@ impl From<&Symptom> for SymptomMark {
 }
 
 impl SymptomMark {
-    /// The mark of a partition. Records that are stuck on their way to it are in no log, so the mark counts them.
+    /// Returns the badge of a partition; `None` if it has no symptom. Records that are stuck in producers are in no
+    /// log, so the label counts them.
     pub fn from_partition(symptoms: &Symptoms, index: u16) -> Option<Self> {
         let mark = Self::from(symptoms.of_partition(index)?);
         Some(mark.with_waiting(symptoms.waiting_for(index)))
     }
 
-    /// The mark of a view as a whole: its worst symptom, which may be about a thing that the view does not draw.
+    /// Returns the badge of a whole view: the worst symptom, which may concern an element that the view does not draw.
+    /// `None` if there are no symptoms.
     pub fn from_worst(symptoms: &Symptoms) -> Option<Self> {
         let worst = symptoms.worst()?;
         let stuck = symptoms
@@ -61,7 +63,8 @@ impl SymptomMark {
         Some(mark.with_waiting(stuck.map(|symptom| symptom.size).sum()))
     }
 
-    /// The mark of one topic among several. They share the brokers, so a symptom of its own partitions says more.
+    /// Returns the badge of one topic among several. Topics share the brokers, so a symptom of the topic's own
+    /// partitions is preferred.
     pub fn from_topic(symptoms: &Symptoms) -> Option<Self> {
         let own = symptoms.iter().find(|symptom| !symptom.partitions.is_empty());
         own.map(Self::from).or_else(|| Self::from_worst(symptoms))
@@ -90,7 +93,7 @@ impl SymptomMark {
         self
     }
 
-    /// The mark's symbol in a drawing. That of a fault is filled.
+    /// Returns the badge to draw, which is filled for a fault.
     pub(crate) fn badge(&self) -> Badge {
         Badge {
             is_filled: self.severity == Severity::Fault,
@@ -112,7 +115,7 @@ impl SymptomMark {
         }
     }
 
-    /// The mark's id among the things of a drawing: `trouble-bad` or `trouble-warn`.
+    /// The badge's id among the clickable elements of a drawing: `trouble-bad` or `trouble-warn`.
     pub(crate) fn id(&self) -> String {
         format!("trouble-{}", self.severity.class())
     }
@@ -126,17 +129,17 @@ impl SymptomMark {
     }
 }
 
-/// The marks of a view that has a title, and a row for each partition.
+/// The symptom badges of a view that has a title and a row for each partition.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct TopicMarks {
-    /// Beside the title: the worst symptom, unless the rows show all of it.
+    /// The badge beside the title: the worst symptom, unless the rows already show all of it.
     pub title: Option<SymptomMark>,
-    /// By the index of the partition; only for the rows that are drawn.
+    /// The badges of the drawn rows, by partition index.
     pub partitions: ShortMap<u16, SymptomMark>,
 }
 
 impl TopicMarks {
-    /// The marks for these rows.
+    /// Builds the badges for a view that draws the partitions in `rows`.
     pub fn new(symptoms: &Symptoms, rows: impl Iterator<Item = u16>) -> Self {
         let marks = rows.filter_map(|index| Some((index, SymptomMark::from_partition(symptoms, index)?)));
         let partitions: ShortMap<u16, SymptomMark> = marks.collect();

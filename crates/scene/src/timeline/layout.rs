@@ -1,4 +1,4 @@
-//! Places on the timeline, in fractions of its width.
+//! Lays out the timeline. Positions are fractions of its width.
 
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
@@ -6,7 +6,8 @@ use partitura_run::history::{Bucket, History, Mark};
 
 const SECOND: Micros = 1_000_000;
 
-/// The moments below the axis, from 0 on.
+/// Returns the times of the axis ticks, from 0 to `span` at a round interval. There are at most `most` ticks, where a
+/// limit below 2 counts as 2.
 pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
     const STEPS_S: [Micros; 15] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600];
     let most = most.max(2);
@@ -15,7 +16,7 @@ pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
     (0..=span / step).map(|n| n * step).collect()
 }
 
-/// From 0 to 1.
+/// Returns the position of `at` on an axis of length `span`, from 0 to 1.
 pub fn place(at: Micros, span: Micros) -> f64 {
     if span == 0 {
         0.0
@@ -24,25 +25,26 @@ pub fn place(at: Micros, span: Micros) -> f64 {
     }
 }
 
-/// The position of a moment within the span, in percent, for a style.
+/// Returns the position of `at` on an axis of length `span`, in percent, for use in CSS.
 pub fn percent(at: Micros, span: Micros) -> f64 {
     place(at, span) * 100.0
 }
 
-/// The two curves as points from 0 to 1, y upwards.
+/// The throughput and lag curves of the timeline, as points with coordinates from 0 to 1 and y pointing up.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Curves {
-    /// Records per second.
+    /// The throughput curve, scaled so that 1 is `max_per_second`.
     pub throughput: Vec<(f64, f64)>,
     /// The highest lag of the shown group in each bucket.
     pub lag: Vec<(f64, f64)>,
-    /// Top of the throughput scale.
+    /// The top of the throughput scale, in records per second.
     pub max_per_second: u64,
-    /// Top of the lag scale.
+    /// The top of the lag scale, in records.
     pub most_lag: u64,
 }
 
-/// Throughput is a mean over several buckets: at 20 records per second, a bucket of 50 ms holds one or none.
+/// Computes the throughput and lag curves up to `now`. Throughput is a moving average, because at 20 records per second
+/// a bucket of 50 ms holds one record or none.
 pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     let buckets = history.buckets();
     let width = history.width_us();
@@ -92,7 +94,7 @@ fn squeeze(points: &mut [(f64, f64)], most: u64, to: u64) {
     }
 }
 
-/// The next number of the series 1, 2, 5, 10, 20, 50 …, so that the scale changes seldom.
+/// Rounds `n` up to the series 1, 2, 5, 10, 20, 50 …, so that the scale seldom changes.
 fn nice(n: u64) -> u64 {
     let mut unit: u64 = 1;
     while unit.saturating_mul(10) < n {
@@ -102,30 +104,29 @@ fn nice(n: u64) -> u64 {
     round.find(|k| *k >= n).unwrap_or(n)
 }
 
-/// A mark with its place on the timeline.
+/// An event marker with its position on the timeline.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlacedMark {
-    /// Of several marks in one place, the first one, or the symptom.
+    /// The marker to draw. If several overlap, this is the first one, or the symptom.
     pub mark: Mark,
-    /// Number of further marks in this place.
+    /// The number of further markers that are merged into this one.
     pub more: usize,
-    /// The place of its time, from 0 to 1. Its stem stands there.
+    /// The position of the marker's stem on the time axis, from 0 to 1.
     pub x: f64,
-    /// How far its symbol and its label stand to the right of the stem, in pixels, because other symbols are in the
-    /// way.
+    /// How far the symbol and label are shifted to the right of the stem to avoid other symbols, in pixels.
     pub shift_px: f64,
-    /// 0 is the upper row.
+    /// The marker's row, where 0 is the upper one.
     pub row: usize,
-    /// Whether there is space for its label.
+    /// Whether there is space for the marker's label.
     pub labelled: bool,
-    /// The width to which its label is cut, in pixels, because a later symptom needs the space.
+    /// The width to which the label is cut because a later symptom needs the space, in pixels.
     pub label_px: Option<f64>,
 }
 
 /// Width of a symbol, and of a letter of a label.
 const SYMBOL_PX: f64 = 22.0;
 const LETTER_PX: f64 = 6.4;
-/// A label that would be cut to less is left out.
+/// The minimum width of a cut label. A label that would be narrower is omitted.
 const SHORTEST_LABEL_PX: f64 = 44.0;
 /// Number of rows of marks.
 pub const ROWS: usize = 2;
@@ -174,24 +175,24 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
     rows.placed
 }
 
-/// Marks that always stay visible.
+/// Whether the marker is a symptom, a fault or a fencing. These always stay visible.
 fn is_symptom(mark: &Mark) -> bool {
     matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault | MarkKind::Fenced)
 }
 
-/// Faults of the same moment belong together, and need no further symbol.
+/// Whether both markers are faults at the same time, which share one symbol.
 fn is_at_once(one: &Mark, other: &Mark) -> bool {
     one.at_us == other.at_us && one.kind == MarkKind::Fault && other.kind == MarkKind::Fault
 }
 
-/// The place of a mark, and the number of marks that it replaces.
+/// The position of a marker, and the number of markers that it replaces.
 struct Spot {
     row: usize,
     left: f64,
     more: usize,
 }
 
-/// The placed marks, and from where each row is free.
+/// The markers placed so far, and the x coordinate from which each row is free.
 struct Rows {
     placed: Vec<PlacedMark>,
     free: [f64; ROWS],
@@ -203,10 +204,9 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for a symptom: another mark loses a part of its label, or its symbol. If symbols of other symptoms
-    /// are in both rows, its own symbol moves to the right of them, but not its stem.
-    /// Returns `None` if the same symptom is there already, or a fault of the same moment; that mark is then the last
-    /// one placed.
+    /// Makes space for a symptom's marker by removing or cutting another marker's label, or by replacing that marker.
+    /// If other symptoms occupy both rows, the new symbol moves to their right, but its stem stays. Returns `None` if
+    /// the same symptom or a simultaneous fault is already there, and moves that marker to the end of `placed`.
     fn spot_for_symptom(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
         if let Some(row) = self.free_row(left) {
             return Some(Spot { row, left, more: 0 });
@@ -244,7 +244,7 @@ impl Rows {
             .into_iter()
             .min_by(|a, b| end(&self.placed[*a]).total_cmp(&end(&self.placed[*b])))?;
         let before = &mut self.placed[earliest];
-        // Its count of further marks keeps its space.
+        // Leave space for the earlier marker's count of merged markers.
         let count_px = if before.more > 0 { SYMBOL_PX } else { 0.0 };
         let left = (end(before) + count_px).min(width - SYMBOL_PX).max(left);
         let space = left - end(before) - count_px - 8.0;

@@ -13,22 +13,22 @@ use partitura_run::{RecordName, Side};
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// What the timeline shows of the run.
+/// The data that the timeline shows for a run at one moment.
 #[derive(Clone, PartialEq, Default)]
 pub struct TimelineScene {
     /// The seed of the run.
     pub seed: u64,
     /// Number of events.
     pub events: u64,
-    /// Of all events so far.
+    /// The digest of all events so far.
     pub digest: u64,
-    /// Records per second, lately.
+    /// The recent throughput, in records per second.
     pub per_second: u64,
-    /// Of the shown group.
+    /// The lag of the shown group, in records.
     pub lag: u64,
-    /// In words.
+    /// The latest event as a sentence.
     pub last_event: String,
-    /// Where the playhead is.
+    /// The virtual time at the playhead.
     pub now_us: Micros,
     /// Length of the axis.
     pub span_us: Micros,
@@ -36,16 +36,16 @@ pub struct TimelineScene {
     pub curves: Rc<Curves>,
     /// The curves of the right run, to the same scale, while two are compared.
     pub beside: Option<Rc<Curves>>,
-    /// What happened, and the actions of the person that are still to come.
+    /// The markers of past events, and of the user's actions that are still to come.
     pub marks: Rc<[Mark]>,
-    /// The futures that the person has left.
+    /// The branches of the run that the user has abandoned.
     pub lanes: Rc<[BranchLane]>,
     /// The changes that would be undone and redone next.
     pub changes: [Option<String>; 2],
 }
 
 impl TimelineScene {
-    /// What the timeline shows, with the journey of a record.
+    /// Collects what the timeline shows, including markers for the history of the `followed` record.
     pub fn from_playback(playback: &Playback, followed: Option<&RecordName>) -> Self {
         let run = playback.run();
         let (world, now, span_us) = (run.focus(), run.now(), playback.span());

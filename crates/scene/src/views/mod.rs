@@ -1,4 +1,4 @@
-//! The views of a run. Each has a folder with its name on the screen.
+//! The views of a run. Each has a folder that is named like the view on the screen.
 
 pub(crate) mod brokers;
 mod clients;

@@ -11,15 +11,15 @@ use partitura_engine::sim::World;
 use partitura_lesson::ViewId;
 
 /// A view that is a drawing. The others are tables and forms.
+#[allow(missing_docs)] // Plain data.
 pub struct DrawnView {
-    /// The view's name.
     pub id: ViewId,
-    /// What it shows, as a tooltip and for screen readers.
+    /// A description of what the view shows, for its tooltip and for screen readers.
     pub about: &'static str,
-    /// Whether a run has the parts that it shows.
+    /// Whether a run has the components that the view shows.
     pub applies: fn(&World) -> bool,
     draw: fn(&mut Sheet),
-    /// The symbols that only this view has.
+    /// Returns the legend entries that only this view has.
     legend: fn(ShownDetails) -> Vec<LegendEntry>,
 }
 
@@ -133,12 +133,13 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
 ];
 
 impl DrawnView {
-    /// `None` for a view that is a table.
+    /// Looks up the drawn view with this id. `None` for a view that is a table or a form.
     pub fn of(id: ViewId) -> Option<&'static Self> {
         DRAWN_VIEWS.iter().find(|view| view.id == id)
     }
 
-    /// Draws that moment. `motion` remembers the last layout, and moves each part from there.
+    /// Draws the view at the requested moment. `motion` remembers the previous layout, and animates each part from
+    /// there.
     pub fn draw(&self, request: DrawingRequest, motion: &mut Motion) -> Drawing {
         let mut sheet = Sheet::new(request, motion);
         (self.draw)(&mut sheet);
@@ -146,7 +147,7 @@ impl DrawnView {
     }
 }
 
-/// The symbols of that view with these details, and then those of all views.
+/// Returns the legend of `view` for these details, followed by the symbols that all views share.
 pub fn legend(view: ViewId, details: ShownDetails) -> Vec<LegendEntry> {
     let own = DrawnView::of(view).into_iter().flat_map(|view| (view.legend)(details));
     own.chain(shared_symbols()).collect()

@@ -1,4 +1,4 @@
-//! A broker: its column, its name and its state, its session, its offices and its load.
+//! Draws a broker's column with its name, state, session, load, and roles as coordinator or controller.
 
 use super::{Cluster, words};
 use crate::drawing::{Click, Sheet};
@@ -97,7 +97,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
 }
 
 fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> Vec<Shape> {
-    // The seconds could be the answer to an open question.
+    // The countdown could reveal the answer to an open question.
     let may_tell =
         sheet.shown.details.has(Detail::Countdown) && !(sheet.playback.is_lesson() && sheet.playback.is_asking());
     let countdown = may_tell.then(|| match radius {
@@ -107,10 +107,11 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
     symbols::session(centre, radius, session.left, session.state, countdown.as_deref())
 }
 
-/// The last heartbeats as on a heart monitor: a line that ends now, with a spike for each. A silent broker's is flat.
+/// Draws a broker's recent heartbeats as on a heart monitor: a line that ends now, with a spike for each. The line of a
+/// silent broker is flat.
 fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
     const SPAN_US: f64 = 12_000_000.0;
-    /// The corners of a spike: to the right of its moment, and upwards in parts of the height.
+    /// The corners of a spike, as (pixels to the right of the heartbeat, fraction of the height upwards).
     const SPIKE: [(f64, f64); 4] = [(-4.0, 0.0), (-1.5, 0.72), (1.5, -0.28), (4.0, 0.0)];
     let base = room.y + room.h * 0.72;
     let mut line = vec![(room.x, base)];
@@ -124,7 +125,7 @@ fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
     PathData::lines(&line)
 }
 
-/// What is asked of a broker over what it can write, in the place of `line`. A stroke marks the capacity.
+/// Draws a broker's write load relative to its capacity, at the position of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
     let (ink, metric) = (words::load_ink(permille), percent_rounded(permille.into()));
     let label = line
@@ -148,7 +149,8 @@ fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
     shapes
 }
 
-/// What a broker is besides a broker, on the upper edge of its column. Words get shorter until all fit.
+/// Draws badges for a broker's other roles, coordinator and controller, on the upper edge of its column. The labels are
+/// abbreviated if they do not fit.
 fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
     let held = [

@@ -14,13 +14,15 @@ use partitura_lesson::{Detail, ViewId};
 use partitura_run::symptom::Symptom;
 use std::cmp::Reverse;
 
-/// The least distance between two cards.
+/// The minimum vertical distance from one card to the next, in pixels.
 const MIN_PITCH: f64 = 22.0;
 
-/// A card at its place. One without a consumer stands for all that have no card.
+/// A consumer with the bounds of its card. A card without a consumer represents all consumers that have no card of
+/// their own.
 pub(super) type Reader<'v> = (Option<&'v ConsumerView>, Rect);
 
-/// The cards, in the order of the rows that their consumers own.
+/// Lays out the cards of the consumers. If not all fit, the worst consumers get a card, in the order of the rows that
+/// they own.
 pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let grid = &cluster.grid;
     let height = grid.right.bottom() - grid.top - 0.5 * grid.gap();
@@ -96,7 +98,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     }
 }
 
-/// `lag 412`. A wide card also says when that is gone, and a narrow one has only the number.
+/// Formats a consumer's lag, such as `lag 412`. A wide card adds the time to catch up, and a narrow one has only the
+/// number.
 fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
     let slowest = drains::last(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));

@@ -1,4 +1,4 @@
-//! The controllers above the brokers, the heartbeats on their way there, and cuts of the network.
+//! Draws the controllers above the brokers, the heartbeats in flight to them, and network cuts.
 
 use super::{Cluster, words};
 use crate::drawing::{Click, Sheet};
@@ -10,14 +10,14 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, text_at};
 use partitura_engine::base::Micros;
 use partitura_lesson::Detail;
 
-/// The last heartbeat of a broker. It takes milliseconds, which the eye cannot follow. So it is drawn on its way until
+/// The last heartbeat of a broker. Its real latency of milliseconds is too short to see, so it is drawn in flight until
 /// the next one is due.
 pub(super) struct Heartbeat {
     /// A quadratic curve from the broker to the controller: start, control point and end.
     curve: [Point; 3],
     sent_us: Micros,
     interval_us: Micros,
-    /// The share of the way that it passes: less than 1 if it does not get through.
+    /// The fraction of the curve that the heartbeat travels; less than 1 if it does not get through.
     reach: f64,
     width: f64,
 }
@@ -25,7 +25,7 @@ pub(super) struct Heartbeat {
 impl Heartbeat {
     pub(super) fn shape(&self, now: Micros) -> Option<Shape> {
         let along = now.checked_sub(self.sent_us)? as f64 / self.interval_us.max(1) as f64;
-        // It ends in front of the controller, and covers none of its words.
+        // The heartbeat stops short of the controller, so that it does not cover its label.
         let end = 1.0 - 0.5 * self.width / self.curve[0].distance(self.curve[2]).max(self.width);
         (along < self.reach).then(|| symbols::heart(point_on(&self.curve, along * end), self.width))
     }
@@ -149,7 +149,7 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
     hearts
 }
 
-/// The controllers with a process of their own, in the upper right corner.
+/// Draws badges for the controllers that have a process of their own, in the upper right corner.
 fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
     let (view, above) = (cluster.view, cluster.grid.above);
     let word = if above.w >= 300.0 * view.controllers.len() as f64 && cluster.grid.right.w >= 100.0 {
@@ -184,7 +184,7 @@ fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
     sheet.layer("seats", shapes);
 }
 
-/// A zigzag line between neighbours that a network cut separates.
+/// Draws a zigzag line between neighbouring brokers that a network cut separates.
 pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
     const TOOTH: f64 = 11.0;
     let (view, mut path) = (cluster.view, PathData::default());

@@ -1,4 +1,4 @@
-//! The crown of a partition. It is one thing, which moves from the old leader to the new one.
+//! The crown that marks a partition's leader. On a leader change, it moves from the old leader to the new one.
 
 use super::Cluster;
 use super::replica::Face;
@@ -9,7 +9,8 @@ use partitura_draw::symbols::{Rule, crown};
 use partitura_draw::{Course, Ink, Point, Shape, around};
 use partitura_engine::base::{BrokerId, Micros};
 
-/// How long the arrow from the old leader stays at least, in virtual time. It stays until that is in sync again.
+/// The minimum time for which the arrow from the old leader is shown, in virtual time. It also stays until the old
+/// leader is back in the ISR.
 const TRAIL_US: Micros = 3_000_000;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
@@ -19,7 +20,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     }
 }
 
-/// `None` if the partition has never had a leader.
+/// Returns the crown of a partition, and the arrow of a recent leader change. `None` if the partition has never had a
+/// leader.
 fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>> {
     let (view, partition) = (cluster.view, row.partition);
     let copy = |id: BrokerId| {

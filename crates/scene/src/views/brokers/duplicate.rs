@@ -1,18 +1,20 @@
-//! A retried record that the leader has already. It travels to its twin in the log, and is dropped below it.
+//! Draws a retried record that the leader already has. The duplicate travels to the original in the log, and is dropped
+//! below it.
 
 use super::Cluster;
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect};
 use partitura_engine::observe::RecordView;
 
-/// How long the duplicate is shown, and how long it takes to reach its twin, in microseconds of wall time.
+/// How long the duplicate is shown (`SHOWN_US`), and how long it travels to the original (`TRAVEL_US`), in microseconds
+/// of wall-clock time.
 const SHOWN_US: f64 = 4_000_000.0;
 const TRAVEL_US: f64 = 1_100_000.0;
-/// Tells its tile from those of the replicas.
+/// The number that tells the duplicate's tile from the record's tiles in the replicas.
 const COPY: u16 = u16::MAX;
 
-/// Draws the duplicate of a leader's record, if that has just been dropped. `twin` is the place of the record, and
-/// `room` the height that is free below it.
+/// Draws the duplicate of `record` if the leader has just dropped one. `twin` is the bounds of the original's tile, and
+/// `room` the free height below it.
 pub(super) fn draw(
     sheet: &mut Sheet,
     cluster: &Cluster,

@@ -1,4 +1,4 @@
-//! The places of rows and columns. They depend only on counts and the size, so that nothing moves while a run plays.
+//! The layout of the rows and columns. It depends only on counts and the size, so that nothing moves while a run plays.
 
 use crate::alerts::lamps_width;
 use crate::drawing::Sheet;
@@ -6,35 +6,35 @@ use crate::real_clients::has_only_real_producers;
 use partitura_draw::{Point, Rect};
 use partitura_lesson::Detail;
 
-/// The distance between two rows, at least and at most.
+/// The minimum and maximum distance from one row to the next, in pixels.
 const PITCH: (f64, f64) = (22.0, 400.0);
-/// The width of a column, at least and at most.
+/// The minimum and maximum width of a column, in pixels.
 const COLUMN: (f64, f64) = (36.0, 420.0);
-/// A narrower column has no room for a ring beside its name.
+/// The minimum width, in pixels, at which a column has space for the session ring beside the broker's name.
 const COLUMN_WITH_RING: f64 = 64.0;
-/// More rows take too long to read and to draw.
+/// The maximum number of rows. More would take too long to read and to draw.
 const MAX_ROWS: usize = 12;
-/// The height of the row that sums up the other partitions, with the gap above it.
+/// The height of the row that summarises the other partitions, including the gap above it, in pixels.
 const SUMMARY: f64 = 30.0;
 
-/// The height of the line about the last key.
+/// The height of the line that explains the last key's partition, in pixels.
 pub(super) const HASH: f64 = 20.0;
 
-/// The optional parts that need room of their own.
+/// Which optional parts of the view *Brokers* are drawn. Each takes space of its own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Parts {
-    /// The controller above the brokers, the heartbeats to it, and a ring for each session.
+    /// Whether to draw the controller above the brokers, the heartbeats to it, and a ring for each session.
     pub(super) heartbeats: bool,
-    /// The records that wait in the producers.
+    /// Whether to draw the records that are buffered in the producers.
     pub(super) buffer: bool,
-    /// The length of each log, and the lost records right of the rows.
+    /// Whether to draw the length of each log, and the lost records to the right of the rows.
     pub(super) lost: bool,
     pub(super) consumers: bool,
-    /// The line at the top that says how the last key found its partition.
+    /// Whether to draw the line at the top that explains the last key's partition.
     pub(super) hash: bool,
-    /// The track of a rolling restart, above the columns.
+    /// Whether to draw the progress track of a rolling restart above the columns.
     pub(super) rolling: bool,
-    /// The lamps of the alerts, right of all else.
+    /// Whether to draw the lamps of the alerts at the far right.
     pub(super) lamps: bool,
 }
 
@@ -42,7 +42,7 @@ impl Parts {
     pub(super) fn new(sheet: &Sheet, rolling: bool, lamps: bool) -> Self {
         let details = sheet.shown.details;
         let is_close_up = details.chosen().is_some_and(|details| details.has(Detail::CloseUp));
-        // Outside of a lesson, the rows come first.
+        // Outside a lesson, the rows get space before the optional parts.
         let rows = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let has_room = !details.is_free() || sheet.size.1 >= 200.0 + 45.0 * rows;
         Self {
@@ -61,37 +61,38 @@ impl Parts {
     }
 }
 
-/// The frame of the picture.
+/// The layout of the view *Brokers*: the positions of its rows, columns and optional parts.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Grid {
-    /// The picture is larger than its room if that has no place for all brokers and one row.
+    /// The picture's size in pixels. It exceeds the viewport if all brokers and one row do not fit.
     pub(super) size: (f64, f64),
-    /// The parts that have got room.
+    /// The optional parts that have been given space.
     pub(super) parts: Parts,
     pub(super) producers: Rect,
     /// The left edge and the width of the names of the rows.
     pub(super) names: (f64, f64),
-    /// One for each broker, with its head.
+    /// The bounds of each broker's column, including its header.
     pub(super) columns: Vec<Rect>,
     /// The column of the consumers, or of the lost records.
     pub(super) right: Rect,
-    /// The height of the heads.
+    /// The height of the column headers, in pixels.
     pub(super) header: f64,
     /// The upper edge of the first row.
     pub(super) top: f64,
     /// The distance between two rows.
     pub(super) pitch: f64,
     pub(super) rows: usize,
-    /// The room above the columns, for the controllers.
+    /// The space above the columns, for the controllers.
     pub(super) above: Rect,
-    /// The row that sums up the partitions without a row.
+    /// The bounds of the row that summarises the partitions without a row of their own.
     pub(super) summary: Option<Rect>,
     pub(super) track: Option<Rect>,
     pub(super) lamps: Option<Rect>,
 }
 
 impl Grid {
-    /// Shares out a room of that size. It has rows for as many of the partitions as can be read.
+    /// Lays out the grid in a viewport of the given width and height, with rows for as many partitions as stay
+    /// readable.
     pub(super) fn new(parts: Parts, brokers: usize, partitions: usize, (room, height): (f64, f64)) -> Self {
         let lamps = if parts.lamps { lamps_width(room) } else { 0.0 };
         let (width, count) = (room - lamps, brokers as f64);
@@ -171,7 +172,7 @@ impl Grid {
         }
     }
 
-    /// The room below the cells of a row, in which records travel.
+    /// The height of the gap below the cells of a row, in which records travel.
     pub(super) fn gap(&self) -> f64 {
         (self.pitch * 0.26).clamp(6.0, 48.0).floor()
     }
@@ -184,25 +185,26 @@ impl Grid {
             .floor()
     }
 
-    /// The cells of a row, in a column with these edges.
+    /// Returns the rectangle at the height of the cells of `row` that starts at `left` and is `width` wide.
     pub(super) fn in_row(&self, row: usize, left: f64, width: f64) -> Rect {
         Rect::new(left, self.top + self.pitch * row as f64, width, self.pitch - self.gap())
     }
 
-    /// The frame of a copy. Both count from 0.
+    /// Returns the bounds of a replica's cell. `row` and `column` count from 0.
     pub(super) fn cell(&self, row: usize, column: usize) -> Rect {
         let column = self.columns[column];
         let pad = self.margin() + (column.w * 0.025).floor();
         self.in_row(row, column.x + pad, column.w - 2.0 * pad)
     }
 
-    /// The heights of the two ways below a row: between clients and the leader, and between the copies.
+    /// Returns the y coordinates of the two routes below a row: between the clients and the leader, and between the
+    /// replicas.
     pub(super) fn ways(&self, row: usize) -> (f64, f64) {
         let below = self.in_row(row, 0.0, 0.0).bottom();
         (below + self.gap() * 0.42, below + self.gap() * 0.68)
     }
 
-    /// The centre and the radius of the session's ring in the head of a column; `None` without heartbeats.
+    /// Returns the centre and radius of the session ring in a column's header; `None` if heartbeats are not drawn.
     pub(super) fn ring(&self, column: Rect) -> Option<(Point, f64)> {
         let radius = (self.header * 0.42).min(column.w * 0.19);
         let centre = Point::new(

@@ -7,7 +7,7 @@ use partitura_draw::symbols::Badge;
 use partitura_draw::{Ink, PathData, Point, Rect};
 use partitura_lesson::Detail;
 
-/// One rectangle around each run of neighbouring members, from left to right.
+/// Returns one rectangle around each sequence of adjacent ISR members, from left to right.
 fn runs(cluster: &Cluster, row: &Row) -> Vec<Rect> {
     let (grid, brokers) = (&cluster.grid, cluster.view.brokers.iter().enumerate());
     let members = brokers.filter(|(_, broker)| row.partition.isr.contains(&broker.id));
@@ -33,7 +33,7 @@ pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
         let Some(whole) = runs.iter().copied().reduce(|all, run| all.union(&run)) else {
             continue;
         };
-        // The outline lets a member go, or takes it in, in a short movement.
+        // Animate the outline when the ISR shrinks or expands.
         let (left, right) = (
             sheet.ease(("isr", index), "left", whole.x),
             sheet.ease(("isr", index), "right", whole.right()),
@@ -48,7 +48,7 @@ pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
         if last > 0 {
             union.add_box(Rect::new(left + 12.0, whole.y, right - left - 24.0, margin / 2.0), 0.0);
         }
-        // The ground hides the edges that lie inside of the union.
+        // A fill in the background colour hides the edges inside the union.
         let shapes = vec![
             ink(row).stroke(margin.clamp(2.0, 4.0)).path(union.clone()),
             Ink::Panel.fill().path(union.clone()),
@@ -58,7 +58,7 @@ pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
     }
 }
 
-/// On the lower edge of each outline, if the rows have room for it.
+/// Draws the label `in sync` or `too few` on the lower edge of each ISR outline, if the rows have space for it.
 pub(super) fn draw_names(sheet: &mut Sheet, cluster: &Cluster) {
     let is_drawn = sheet.shown.details.has(Detail::Sync) && cluster.grid.margin() >= 6.0;
     let name = |row: &Row| {

@@ -1,4 +1,4 @@
-//! The lamps beside the grid, with wires from the rows, the consumers or the brokers that they are about.
+//! Draws the alert lamps beside the grid, with wires from the rows, consumers or brokers that each alert concerns.
 
 use super::Cluster;
 use super::consumers::Reader;

@@ -6,7 +6,7 @@ use partitura_draw::symbols::{self, Stack};
 use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, text_at};
 use partitura_format::{counted, grouped};
 
-/// More records have no tile of their own.
+/// The maximum number of lost records that get a tile.
 const MAX_TILES: u64 = 400;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             }
             continue;
         }
-        // The records drop in from their copy.
+        // The lost records fall in from the direction of their replica.
         let away = 1.0 - sheet.arrival(&id);
         let room = Rect::new(
             rect.x - 70.0 * away,

@@ -1,5 +1,5 @@
-//! The view *Brokers*: a column for each broker, a row for each partition, and a copy where they meet. The producers are
-//! on the left, and the consumers on the right. The controller is above them.
+//! The view *Brokers*: a grid with a column for each broker, a row for each partition, and a cell for each replica. The
+//! producers are on the left, the consumers on the right, and the controller above.
 
 mod broker;
 mod consumers;
@@ -37,22 +37,22 @@ use rolling::RollingFacts;
 use rows::{Row, Rows};
 use std::rc::Rc;
 
-/// What the parts of the picture are drawn from.
+/// The data and the layout from which all parts of the view *Brokers* are drawn.
 struct Cluster<'v> {
     view: &'v ClusterView,
     symptoms: Rc<Symptoms>,
     grid: Grid,
-    /// From top to bottom.
+    /// The rows of the drawn partitions, from top to bottom.
     rows: Vec<Row<'v>>,
 }
 
 impl Cluster<'_> {
-    /// The place of a broker among the columns.
+    /// Returns the index of a broker's column.
     fn column(&self, broker: BrokerId) -> Option<usize> {
         self.view.brokers.iter().position(|one| one.id == broker)
     }
 
-    /// The frame of a copy.
+    /// Returns the bounds of the cell in which `row` meets the column of `broker`.
     fn cell(&self, row: &Row, broker: BrokerId) -> Option<Rect> {
         Some(self.grid.cell(row.place, self.column(broker)?))
     }
@@ -61,7 +61,7 @@ impl Cluster<'_> {
         self.rows.iter().find(|row| row.partition.index == partition)
     }
 
-    /// The highest log end among the copies of a partition.
+    /// Returns the highest log end offset among the replicas of a partition.
     fn longest_end(&self, partition: &PartitionView) -> u64 {
         let copies = self
             .view
@@ -114,7 +114,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     rows::draw_badges(sheet, &cluster);
     lost::draw(sheet, &cluster);
     crown::draw(sheet, &cluster);
-    // A close-up has only what its step is about.
+    // A close-up shows only what its step is about.
     let is_close_up = shown
         .details
         .chosen()

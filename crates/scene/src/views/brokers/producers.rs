@@ -1,4 +1,4 @@
-//! The producers, left of the rows. Their buffer has a vessel for each partition.
+//! Draws the producers to the left of the rows. Their buffer is shown as one container per partition.
 
 use super::grid::HASH;
 use super::rows::Row;
@@ -15,11 +15,11 @@ use partitura_format::grouped;
 use partitura_lesson::ViewId;
 use partitura_run::symptom::{Symptom, SymptomKind};
 
-/// A vessel is two thirds full with the records of this many seconds. It never overflows: the more there are, the more
-/// records a square stands for.
+/// The seconds of traffic that fill a partition's buffer drawing to two thirds. It never overflows: the more records
+/// wait, the more each square represents.
 const SCALE_SECONDS: f64 = 6.0;
 
-/// What holds up the records of a row, if they are not just on their way.
+/// Returns the symptom that blocks the records for a row's partition; `None` if they are merely in flight.
 pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Symptom> {
     let mut symptoms = sheet.shown.symptoms.all_of_partition(row.partition.index);
     symptoms.find(|symptom| symptom.kind == SymptomKind::RecordsWait)
@@ -72,7 +72,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     sheet.thing("producers".to_owned(), rect, words, click).value = Some(stuck);
 }
 
-/// The records that the producers keep for one partition, until they are acknowledged. It reaches down to their way.
+/// Draws the records that the producers buffer for one partition until they are acknowledged. The container reaches
+/// down to the route on which they leave.
 fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     let (grid, column) = (&cluster.grid, cluster.grid.producers);
     let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
@@ -99,7 +100,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
             .path(walls),
         Ink::Edge.fill().path(stack.squares(count)),
     ];
-    // The number of the only vessel is in the head of the column.
+    // With only one row, the count is already in the header of the column.
     if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
         let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
         let label = text_at(
@@ -113,7 +114,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     shapes
 }
 
-/// The way of stuck records ends at a symbol, below the copy that holds them up.
+/// Draws the route of stuck records, which ends in a no-entry symbol below the replica that blocks them.
 pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     let mut shapes = Vec::new();
     for row in &cluster.rows {
@@ -126,7 +127,8 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     sheet.layer("barriers", shapes);
 }
 
-/// Empty if no copy holds the records up, because the vessel is draining.
+/// Returns the route from the producers to the replica that blocks their records. Empty if no replica blocks them,
+/// because the buffer is draining.
 fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
     let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
     let (outer, inner) = grid.ways(row.place);
@@ -161,7 +163,7 @@ fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
     })
 }
 
-/// How the last key found its partition, or the key that the step is about.
+/// Draws the line that explains the partition of the last key, or of the key that the step is about.
 pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
     if !cluster.grid.parts.hash {
         return;

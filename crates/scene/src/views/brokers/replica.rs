@@ -1,4 +1,4 @@
-//! A copy: its role, and its last records with their offsets. A copy that is behind has empty places.
+//! Draws a replica: its role, and its last records with their offsets. A replica that lags has empty slots.
 
 use super::role::Role;
 use super::rows::Row;
@@ -17,17 +17,18 @@ use tiny_sort::stable::sort_by_key;
 
 /// How long a truncation is shown, in virtual time.
 const FRESH_US: Micros = 5_000_000;
-/// Fewer records than this are always on their way.
+/// The smallest replica lag that is labelled, in records. A smaller lag is normal, because some records are always in
+/// flight.
 const FAR_BEHIND: u64 = 10;
 
-/// The places in a cell.
+/// The layout inside a replica's cell.
 pub(super) struct Face {
     rect: Rect,
     /// The centre and the width of the crown.
     pub(super) crown: (Point, f64),
-    /// The font size of the words beside the crown; `None` in a cell of one line.
+    /// The font size of the labels beside the crown; `None` in a cell of only one line.
     font: Option<f64>,
-    /// The room for the tiles.
+    /// The bounds of the row of record tiles.
     pub(super) slots: Rect,
     count: usize,
 }
@@ -64,7 +65,7 @@ impl Face {
         }
     }
 
-    /// With up to a third fewer tiles, to make room for the digits of that offset.
+    /// Returns the layout with up to a third fewer tiles, so that the digits of `offset` fit on a tile.
     fn with_room_for(self, offset: u64) -> Self {
         let (width, fewest) = (Tile::width_for(&offset.to_string()), self.count - self.count / 3);
         let mut faces = (fewest..=self.count).rev().map(|count| Self { count, ..self });
@@ -73,7 +74,7 @@ impl Face {
             .unwrap_or(Self { count: fewest, ..self })
     }
 
-    /// The x in front of the tile at that index.
+    /// Returns the x coordinate of the left border of the slot at `index`.
     fn border(&self, index: usize) -> f64 {
         self.slots.x + self.slots.w * index as f64 / self.count as f64
     }
@@ -90,20 +91,20 @@ impl Face {
     }
 }
 
-/// One copy while it is drawn.
+/// The data for drawing one replica's cell.
 struct Cell<'v> {
     replica: &'v ReplicaView,
     role: Role,
     face: Face,
     /// The records that have a tile, the oldest first.
     shown: &'v [RecordView],
-    /// How many records it has fewer than the longest copy.
+    /// How many records the replica is behind the one with the highest log end offset.
     behind: u64,
-    /// The replica's process is gone. Its records are still there, and pale.
+    /// Whether the replica's process is gone. Its records are then drawn pale.
     is_pale: bool,
 }
 
-/// Returns the room for the tiles of each copy, by its partition and its broker.
+/// Draws all replicas. Returns the partition, the broker and the bounds of the record tiles of each.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, Rect)> {
     let (view, mut slots, mut records) = (cluster.view, Vec::new(), Vec::new());
     for row in &cluster.rows {
@@ -113,7 +114,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 .iter()
                 .filter(|copy| copy.partition == row.partition.index),
         );
-        // A record has its name at its leader.
+        // Draw the leader first, so that a record's name appears on the leader's tile.
         sort_by_key(&mut copies, |copy| Some(copy.broker) != row.partition.leader);
         for replica in copies {
             let Some(column) = cluster.column(replica.broker) else {
@@ -124,7 +125,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 Face::new(cluster.grid.cell(row.place, column)).with_room_for(longest),
             );
             let behind = longest.saturating_sub(replica.log_end);
-            // The records that the leader does not have matter more than the empty places.
+            // Records that the leader does not have take priority over empty slots.
             let diverged = replica.log_end.saturating_sub(replica.parts_at).min(face.count as u64) as usize;
             let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
             let copy = Cell {
@@ -140,7 +141,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             copy.draw_records(sheet, cluster, row, &mut records);
         }
     }
-    // Newer records have pushed these out at the old end of their cell.
+    // Named records that newer ones have pushed out of their cell get a label at its left end.
     for (id, label) in sheet.named.clone().into_iter().filter(|(id, _)| !records.contains(id)) {
         let row = sheet
             .world
@@ -194,7 +195,8 @@ impl Cell<'_> {
             words::offsets(row.partition, self.replica, self.behind);
     }
 
-    /// The role beside the place of the crown, and at the right what has happened to the log, if both fit.
+    /// Returns the cell's labels, as far as they fit: the role beside the crown, and on the right a truncation, the
+    /// load, the leader epoch or the lag.
     fn labels(&self, sheet: &Sheet, row: &Row, size: f64) -> Vec<Label> {
         let (face, role, (crown, width)) = (&self.face, self.role, self.face.crown);
         let is_eligible =
@@ -202,7 +204,7 @@ impl Cell<'_> {
         let (word, ink, _) = if is_eligible { Role::Eligible } else { role }.row();
         let (left, right) = (crown.x + width * 0.8, face.slots.right() - 2.0);
         let name = |x: f64, text: &str| text_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
-        // Without a crown, the word may take its place.
+        // Without a crown, the role label may use the crown's space.
         let is_crowded = name(left, word).width() > right - left && !role.has_crown() && role != Role::Deposed;
         let left = if is_crowded { face.slots.x } else { left };
         let fitting = [word, word.split(' ').next().unwrap_or(word)].map(|word| name(left, word));
@@ -234,7 +236,8 @@ impl Cell<'_> {
             .collect()
     }
 
-    /// `named` has the records of the story that have their name already.
+    /// Draws the replica's records and the markers on its log. `named` collects the highlighted records whose name is
+    /// already drawn.
     fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row, named: &mut Vec<RecordId>) {
         let (face, mut tiles) = (&self.face, Vec::new());
         for (index, record) in self.shown.iter().enumerate() {
@@ -283,22 +286,23 @@ impl Cell<'_> {
 
     fn tile(&self, sheet: &Sheet, row: &Row, record: &RecordView, rect: Rect) -> Tile {
         let look = match record.offset {
-            // The new leader can have acknowledged its retry.
+            // The record is not lost if the new leader has acknowledged its retry.
             offset if offset >= self.replica.parts_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
             offset if offset >= self.replica.parts_at => RecordLook::Void,
             offset if row.repeats.contains(&offset) => RecordLook::Again,
-            // A dead broker has only the watermark of its last checkpoint.
+            // A dead broker has only the high watermark of its last checkpoint.
             offset if offset >= self.replica.high_watermark && !self.is_pale => RecordLook::Uncommitted,
             _ => RecordLook::Plain,
         };
-        // A record can be in a log twice.
+        // A record can be in a log twice, so the tile's id includes the offset.
         let copy = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
         let tile = sheet.tile((record.subject, record.sequence), copy, rect).looking(look);
         let is_quiet = tile.is_quiet || self.is_pale;
         tile.quiet_if(is_quiet).numbered(record.offset)
     }
 
-    /// A tick below each record that is acknowledged, and a dot below the others. Only a leader acknowledges.
+    /// Draws a tick below each acknowledged record, and a dot below the others. Empty unless the replica is or was the
+    /// leader, because only a leader acknowledges.
     fn answers(&self, row: &Row) -> Vec<Shape> {
         let has_led =
             self.role.has_crown() || self.role == Role::Deposed || self.replica.parts_at < self.replica.log_end;
@@ -342,8 +346,8 @@ impl Cell<'_> {
             .collect()
     }
 
-    /// The committed offset of the group, and the position of its consumer. One that is too old for the tiles is in
-    /// front of the first.
+    /// Draws the group's committed offset and its consumer's position. An offset older than the visible tiles is drawn
+    /// in front of the first tile.
     fn cursors(&self, partition: &PartitionView) -> Vec<Shape> {
         let (slots, first) = (self.face.slots, self.shown.first().map_or(0, |record| record.offset));
         let x = |offset: u64| {
@@ -360,8 +364,8 @@ impl Cell<'_> {
         committed.into_iter().chain(position).flatten().collect()
     }
 
-    /// The length of its log, in proportion to the longest copy. The part that the leader does not have is red
-    /// if acknowledged records are lost.
+    /// Draws the length of the replica's log, relative to the longest replica. The part that the leader does not have
+    /// is red if acknowledged records are lost.
     fn length(&self, row: &Row) -> Vec<Shape> {
         let (replica, face) = (self.replica, &self.face);
         let height = (face.below() * 0.18).clamp(2.0, 10.0);
@@ -373,7 +377,7 @@ impl Cell<'_> {
         );
         let width = |records: u64| track.w * records as f64 / (replica.log_end + self.behind).max(1) as f64;
         let (whole, diverged) = (width(replica.log_end), replica.log_end.saturating_sub(replica.parts_at));
-        // A few records among hundreds stay visible.
+        // A minimum width keeps a few diverged records visible among hundreds.
         let red = if diverged > 0 {
             width(diverged).max(height).min(whole)
         } else {
@@ -398,7 +402,7 @@ impl Cell<'_> {
         shapes
     }
 
-    /// The records of a truncation fall out of the cell, once.
+    /// Animates the records of a recent truncation falling out of the cell, once.
     fn fallen(&self, sheet: &mut Sheet) -> Vec<Shape> {
         let Some(cut) = self.truncation(sheet.now) else {
             return Vec::new();

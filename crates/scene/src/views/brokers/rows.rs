@@ -1,4 +1,4 @@
-//! The partitions. If not all fit, the worst ones have a row, and one more row sums up the others.
+//! The rows of the partitions. If not all fit, the worst ones get a row, and one more row summarises the others.
 
 use super::{Cluster, words};
 use crate::drawing::{Click, Sheet};
@@ -18,28 +18,29 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use tiny_sort::stable::{sort, sort_by_key};
 
-/// A partition that is drawn.
+/// A partition that has a row in the view *Brokers*.
 pub(super) struct Row<'v> {
-    /// From the top, from 0.
+    /// The row's index from the top, counted from 0.
     pub(super) place: usize,
     pub(super) partition: &'v PartitionView,
-    /// Records that are sent, and neither acknowledged nor given up.
+    /// The number of records that have been sent, and are neither acknowledged nor failed.
     pub(super) waiting: u64,
-    /// Acknowledged records that the leader does not have.
+    /// The number of acknowledged records that the leader does not have.
     pub(super) lost: u64,
-    /// The offsets near the end of the leader's log whose records are there for the second time.
+    /// The offsets of duplicates near the end of the leader's log.
     pub(super) repeats: Vec<Offset>,
 }
 
-/// The partitions that would like a row.
+/// The partitions that are candidates for a row.
 pub(super) struct Rows<'v> {
     partitions: Vec<&'v PartitionView>,
-    /// What the step marks or a person has selected. It gets a row in any case.
+    /// The targets that the step highlights or the user has selected. Their partitions get a row first.
     pinned: Vec<Target>,
 }
 
 impl<'v> Rows<'v> {
-    /// All partitions. A close-up that marks some has only those.
+    /// Collects the candidates for a row: all partitions, or only the highlighted ones in a close-up that highlights
+    /// some.
     pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
         let (shown, playback) = (sheet.shown, sheet.playback);
         // The rows of a step are the same before and after its question.
@@ -76,14 +77,14 @@ impl<'v> Rows<'v> {
             });
             first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
         }
-        // The ledger reads the logs, which takes long with many partitions.
+        // The ledger reads the logs, which is slow with many partitions.
         let has_losses = sheet.shown.symptoms.of_kind(SymptomKind::RecordsLost).is_some();
         let ledgers = if has_losses || sheet.playback.is_lesson() {
             sheet.world.ledger_by_partition()
         } else {
             Vec::new()
         };
-        // The number could be the answer to an open question.
+        // The counts could reveal the answer to an open question.
         let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
         let row = |(place, partition): (usize, &'v PartitionView)| {
             let ledger = ledgers.get(usize::from(partition.index)).copied().unwrap_or_default();
@@ -111,7 +112,8 @@ impl<'v> Rows<'v> {
 }
 
 fn repeats(world: Focus, partition: u16) -> Vec<Offset> {
-    /// A producer has at most five requests without an answer, so a repeat of a small batch follows soon.
+    /// How many offsets at the end of the log are searched for duplicates. A producer has at most five requests in
+    /// flight, so the duplicate of a small batch follows soon.
     const SEARCHED: u64 = 32;
     let (end, mut seen) = (
         world.leader_of(partition).map_or(0, |leader| leader.log().end()),
@@ -147,7 +149,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
             .floor();
         let ink = symptom.map_or(Ink::Text, |symptom| severity_ink(symptom.severity));
         shapes.push(ink.text(text_at(left, name.centre().y, size, label.text).strong()));
-        // A close-up marks its partitions by drawing no others.
+        // A close-up highlights its partitions by drawing no others.
         sheet.target(
             Target::Partition(index),
             if grid.parts.consumers {
@@ -199,7 +201,8 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
     sheet.thing("summary-row".to_owned(), rect, words, Click::on(Target::MorePartitions));
 }
 
-/// What is wrong with a partition, on the lower edge of its row. A close-up has shapes for all that it is about.
+/// Draws a badge for each partition's problem on the lower edge of its row. A close-up has no badges, because it draws
+/// shapes for what it is about.
 pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     let mut shapes = Vec::new();
@@ -232,7 +235,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
     sheet.layer("row-badges", shapes);
 }
 
-/// A step that does not draw the ISR does not warn of it.
+/// Whether a symptom gets a badge. A step that does not draw the ISR does not warn of under-replication.
 fn is_told(sheet: &Sheet, symptom: &Symptom) -> bool {
     symptom.kind != SymptomKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
 }

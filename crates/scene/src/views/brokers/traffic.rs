@@ -1,7 +1,7 @@
-//! The ways of the records: from the producers to a leader, and from there to the followers and to the consumer.
+//! The routes of the records: from the producers to a leader, and from there to the followers and the consumer.
 //!
-//! A message takes milliseconds. In slow motion each of its records is a tile on its way. At any other speed, dots stand
-//! for the records that have passed lately.
+//! A message takes milliseconds. In slow motion, each of its records is a moving tile. At any other speed, dots
+//! represent the records that have passed recently.
 
 use super::Cluster;
 use super::consumers::Reader;
@@ -20,28 +20,28 @@ use partitura_run::Run;
 use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
-/// A way is live for this long after a record.
+/// How long a route is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_500_000;
-/// The eye can follow a message that takes this long on the wall clock.
+/// The minimum latency at which the eye can follow a message, in microseconds of wall-clock time.
 const SEEN_US: f64 = 100_000.0;
-/// The most records of one batch that are drawn.
+/// The maximum number of records drawn for one batch.
 const MAX_OF_BATCH: usize = 6;
-/// More records on their way are dots.
+/// The maximum number of records in flight that are drawn as tiles. If there are more, all are drawn as dots.
 const MAX_TILES: usize = 24;
 
-/// The way of one partition's records to one node.
+/// The route of one partition's records to one node.
 struct Way {
     partition: u16,
     kind: FlightKind,
     to: NodeId,
     courses: Vec<Course>,
-    /// Records that were sent up to this moment have passed it; `None` while it is closed.
+    /// The time up to which sent records have passed along the route; `None` while it is blocked.
     passed_us: Option<Micros>,
 }
 
-/// What is under way in the picture.
+/// The messages in flight in the view *Brokers*: records and heartbeats.
 struct Messages {
-    /// Each with its points. Empty unless messages are slow enough to be seen.
+    /// The routes, each with its points. Empty unless messages are slow enough to be seen.
     ways: Vec<(Way, Vec<Point>)>,
     hearts: Vec<Heartbeat>,
     side: f64,
@@ -90,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
         all.extend(ways.into_iter().filter(|_| is_slow).map(|way| {
-            // Each record walks along them in each frame, so a straight piece has only its ends.
+            // Each record traverses the points in every frame, so a straight segment keeps only its ends.
             let points = way
                 .courses
                 .iter()
@@ -109,7 +109,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
     }));
 }
 
-/// Straight pieces through the points.
+/// Connects the points with straight segments.
 fn through(points: &[Point]) -> Vec<Course> {
     points
         .windows(2)
@@ -140,7 +140,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             .filter(|_| runs(id) && runs(leader))
     };
     let (outer, inner) = grid.ways(row.place);
-    // A way meets a cell from below.
+    // A route enters a cell from below.
     let port =
         |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
     let way = |kind, to, courses, passed_us| Way {

@@ -1,5 +1,5 @@
-//! The release whose features the cluster has, and beside it a refusal, the minimum that finalizing has set, or the
-//! versions of the controllers. Only runs with versions have them.
+//! Draws the release of the cluster's feature levels. Beside it is a refused finalization, the `min.insync.replicas`
+//! that finalizing has set, or the versions of the controllers. Only runs that simulate versions have these badges.
 
 use super::Cluster;
 use super::rolling::new_ink;
@@ -13,10 +13,11 @@ use partitura_engine::sim::Command;
 use partitura_engine::wire::KafkaVersion;
 use partitura_format::joined;
 
-/// How long a refusal is shown.
+/// How long a refused finalization is shown.
 const SHOWN_US: Micros = 3_000_000;
 
-/// Badges in the upper left corner. That of the features is filled and locked when no older version can start any more.
+/// Draws the version badges in the upper left corner. The badge of the feature levels is filled and has a padlock once
+/// no older version can start.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let (world, above) = (sheet.world.world(), cluster.grid.above);
     if !world.uses_versions() {
@@ -37,7 +38,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             if is_final { new_ink() } else { Ink::Soft },
         )
     }];
-    // The minimum is shown when an ISR is smaller than the value in the files of the brokers.
+    // The cluster-wide `min.insync.replicas` is shown when an ISR is smaller than the value in the brokers'
+    // configuration files.
     let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
     let may_tell = cluster.view.partitions.iter().any(is_short);
     if let Some(last) = world.last_not_done().filter(|last| sheet.now < last.at_us + SHOWN_US)

@@ -1,4 +1,4 @@
-//! The picture and its things in words, for tooltips and for screen readers.
+//! Text descriptions of the picture and its elements, for tooltips and screen readers.
 
 use super::Cluster;
 use super::role::Role;
@@ -16,7 +16,7 @@ use partitura_format::{counted, grouped, percent_rounded, seconds_down};
 use partitura_run::symptom::Heat;
 use tiny_sort::stable::sort;
 
-/// The shortest queue of a broker that is reported.
+/// The shortest queueing delay of a broker's writes that its description mentions.
 const QUEUE_TO_SAY_US: Micros = 50_000;
 
 pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&RollingFacts>) {
@@ -63,7 +63,7 @@ pub(super) fn load_ink(permille: u32) -> Ink {
     }
 }
 
-/// `rack a`.
+/// Formats a rack name, such as `rack a`, without repeating the word `rack`.
 pub(super) fn rack(name: &str) -> String {
     if name.starts_with("rack") {
         name.to_owned()
@@ -72,7 +72,7 @@ pub(super) fn rack(name: &str) -> String {
     }
 }
 
-/// `gen 3`, or `epoch 3` with the consumer protocol.
+/// Formats a group's generation: `gen 3`, or `epoch 3` with the consumer protocol.
 pub(super) fn generation(group: &GroupView) -> String {
     format!(
         "{} {}",
@@ -212,7 +212,8 @@ pub(super) fn of_copy(view: &ClusterView, partition: &PartitionView, copy: &Repl
     said
 }
 
-/// The offsets of a copy that is `behind` records shorter than the longest one. They follow the words of [`of_copy`].
+/// Describes the offsets of a replica that lags `behind` records behind the longest one. The text follows that of
+/// [`of_copy`].
 pub(super) fn offsets(partition: &PartitionView, copy: &ReplicaView, behind: u64) -> String {
     let mut said = format!(
         " Log {} to {}, high watermark {}.",
@@ -255,7 +256,8 @@ pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
     )
 }
 
-/// The console's performance test while it runs, with its acknowledged records per second since its start.
+/// Describes the console's running performance test, with its acknowledged records per second since the start. `None`
+/// if no test is running.
 fn perf_test(world: Focus) -> Option<String> {
     let producer = world.console_producer()?;
     let total = &Some(producer.test()?.report())

@@ -1,4 +1,4 @@
-//! The view *Clients*: what follows from who a client is. It has three pictures: the quota of its `client.id`, the
+//! The view *Clients*: the effects of a client's identity. It has three pictures: the quota of its `client.id`, the
 //! holder of its `transactional.id`, and the traffic between its zone and the others.
 
 mod parts;

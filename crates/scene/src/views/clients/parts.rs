@@ -1,4 +1,4 @@
-//! The parts that the three pictures share.
+//! The drawing helpers that the three pictures of the view *Clients* share.
 
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -11,7 +11,7 @@ use partitura_engine::sim::{Command, Focus};
 use partitura_format::bytes_down;
 use partitura_run::projections::clients::Transfers;
 
-/// The time on the screen in which a parcel travels along its band.
+/// The time that a transfer's symbol takes to travel along its band, in microseconds of wall-clock time.
 const TRAVEL_US: f64 = 900_000.0;
 
 /// The colour of a producer's topic.
@@ -20,7 +20,7 @@ pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
     topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic + 1)))
 }
 
-/// `Broker 2`, `Producer 1` or `Consumer 3`.
+/// Returns a node's display name, such as `Broker 2`, `Producer 1` or `Consumer 3`.
 pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
     match node {
         NodeId::Broker(number) => format!("Broker {}", sheet.world.setup().broker_ids.of(BrokerId(number))),
@@ -48,7 +48,7 @@ pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Int
     sheet.front.push(Ink::Text.text(label.fit(width)));
 }
 
-/// The symbol of a client, and its name or else its number. A broker has only its name.
+/// Draws a client's symbol with its name, or with its number if the name does not fit. A broker gets only its name.
 pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: NodeId) {
     if matches!(node, NodeId::Broker(_)) {
         return title(sheet, centre, width, name(sheet, node));
@@ -86,7 +86,7 @@ pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, symptom: Option<
     sheet.thing(name.to_lowercase().replace(' ', "-"), rect, name, Click::on(target));
 }
 
-/// A band whose width is a rate, over these courses, with a parcel for each recent transfer.
+/// Draws a band along `courses` whose width shows a rate, with a moving symbol for each recent transfer.
 pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, transfers: &Transfers) {
     let paint = ink.stroke(width).flat().faded(0.45);
     sheet
@@ -95,7 +95,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
     let (mut parcels, mut last_age_us) = (PathData::default(), None);
     for (age_us, _) in transfers.recent(sheet.now, travel_us) {
-        // Parcels that would cover each other are one.
+        // Transfers whose symbols would overlap are drawn as one.
         if last_age_us.is_some_and(|last: Micros| last - age_us < travel_us / 12) {
             continue;
         }
@@ -108,14 +108,14 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     sheet.layer(id, vec![ink.fill().edged(Ink::Paper, 1.0).path(parcels)]);
 }
 
-/// Records that wait, until they fill their place.
+/// Draws waiting records as a stack of squares, as many as fit into `place`.
 pub(super) fn stack(sheet: &mut Sheet, place: Rect, records: u64, ink: Ink) {
     sheet
         .front
         .push(ink.fill().path(Stack::with_side(place, 8.0).squares(records)));
 }
 
-/// The committed records that a consumer has not processed, in its partitions.
+/// Returns the number of records below the high watermark that a consumer has not processed yet in its partitions.
 pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
     let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
     let unread = owned.filter(|owned| owned.is_placed).filter_map(|owned| {
@@ -126,13 +126,13 @@ pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
     unread.sum()
 }
 
-/// `12.5 kB/s`
+/// Formats a rate in bytes per second, such as `12.5 kB/s`.
 pub(super) fn per_second(bytes: u64) -> String {
     format!("{}/s", bytes_down(bytes))
 }
 
-/// The bytes per second that the producers of a topic have to send at the highest rate of the scenario. Widths are
-/// measured against it, so that a band which gets thinner stays thinner.
+/// Returns the bytes per second that a topic's producers must send at the scenario's highest rate. Band widths are
+/// scaled to it, so a drop in throughput stays visible.
 pub(super) fn highest_load(world: Focus) -> u64 {
     let setup = world.setup();
     let workload = &setup.topics[world.topic].workload;

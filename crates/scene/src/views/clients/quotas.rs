@@ -14,22 +14,22 @@ use partitura_run::projections::clients::Transfers;
 use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 6.0;
-/// The least height of a client, and of a broker.
+/// The minimum heights of a client's row (`MIN_ROW`) and of a broker (`MIN_BROKER`), in pixels.
 const MIN_ROW: f64 = 68.0;
 const MIN_BROKER: f64 = 96.0;
-/// A broker that is this busy has no time left.
+/// The utilisation from which a broker is drawn as saturated.
 const FULL_PERCENT: u64 = 90;
 
-/// The clients with one `client.id`.
+/// The clients that share one `client.id` and its quota, drawn as a gate.
 struct Gate<'r> {
     kind: QuotaType,
     id: &'r str,
-    /// Bytes per second at each broker; 0 for no quota.
+    /// The quota in bytes per second at each broker; 0 for no quota.
     quota: u64,
     clients: Vec<NodeId>,
 }
 
-/// The x of the columns, and the scale of the bands.
+/// The x coordinates of the columns, and the scale of the bands.
 struct Columns {
     pile: (f64, f64),
     client: (f64, f64),
@@ -90,7 +90,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
 }
 
-/// The ids of all producers, and those of consumers that have a quota.
+/// Returns a gate for each `client.id` of the producers, and for each one of the consumers that has a quota.
 fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
     let world = sheet.world.world();
     let producers = (1..=u8::MAX).map_while(|n| Some((NodeId::Producer(n), world.producer(n)?.client_id())));
@@ -170,6 +170,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     let widest = (0.42 * high).min(110.0).min(high - 52.0);
     let opening = match gate.quota {
         0 => widest,
+        // A quota applies per broker, so the opening grows with the number of brokers that the clients use.
         quota => ((quota * used.len().max(1) as u64) as f64 * columns.width_per_byte + 4.0).min(widest),
     };
     let paint = match gate.quota {
@@ -209,7 +210,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     ));
 }
 
-/// Returns whether a broker throttles the client now.
+/// Draws a client with its waiting records. Returns whether it is a producer that a broker currently throttles.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
     let (waiting, is_throttled) = match (client, sheet.world.producer(client.number())) {
         (NodeId::Producer(number), Some(own)) => (

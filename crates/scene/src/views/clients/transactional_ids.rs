@@ -1,7 +1,7 @@
-//! The picture of transactional ids: a lane for each producer, with its transactions of the last seconds.
+//! Draws the transactional ids: a lane for each producer, with its transactions of the last few seconds.
 //!
-//! An id is a key. It lies at the end of the lane of the producer that has its newest epoch, and its line shows who had
-//! it before. Producers with one id take the key from each other.
+//! An id is drawn as a door key at the end of the lane of the producer that has its newest epoch. A line shows which
+//! producers held the id before. Producers that share an id take the key from each other.
 
 use super::parts::{card, name, purpose, signed_name, text, title};
 use crate::drawing::Sheet;
@@ -21,7 +21,7 @@ const FOOT: f64 = 52.0;
 /// How far back the lanes go.
 const SHOWN_US: Micros = 10_000_000;
 
-/// The place of a producer's transactions.
+/// The lane in which a producer's transactions are drawn.
 struct Lane {
     producer: u8,
     rect: Rect,
@@ -32,7 +32,7 @@ impl Lane {
         self.rect.right() - self.rect.w * now.saturating_sub(at_us).min(SHOWN_US) as f64 / SHOWN_US as f64
     }
 
-    /// The y of the line of its id.
+    /// The y of the line that shows when the producer held its transactional id.
     fn key_y(&self) -> f64 {
         self.rect.y + 0.24 * self.rect.h
     }
@@ -101,7 +101,8 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
     }
 }
 
-/// A transaction: full with a tick if it has committed, crossed out if it has not, and dashed while it is open.
+/// Draws a transaction as a block: filled and ticked if it committed, crossed out if it ended otherwise, and dashed
+/// while it is open.
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
     let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
     let failed = sheet.shown.ink_of(IntendedSymptom::Aborted);
@@ -129,7 +130,8 @@ fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome
     }
 }
 
-/// Draws the way of each id through the lanes. Returns the producers that hold one now.
+/// Draws the line of each transactional id through the lanes of the producers that held it. Returns the producers that
+/// hold an id now.
 fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
     let mut all: Vec<(IdTaken, &Lane)> = Vec::new();
@@ -215,7 +217,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
     ));
 }
 
-/// The axis of time, and what the blocks mean.
+/// Draws the time axis and the legend of the transaction blocks.
 fn draw_foot(sheet: &mut Sheet, lane: Rect) {
     let y = lane.bottom() + 14.0;
     text(

@@ -1,6 +1,6 @@
-//! The picture of zones: a column for each, with its producers, brokers and consumers from top to bottom.
+//! Draws the availability zones: a column for each, with its producers, brokers and consumers from top to bottom.
 //!
-//! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
+//! The width of a band shows its throughput. Cross-zone traffic adds to the bar below the columns.
 
 use super::parts::{band, card, highest_load, per_second, purpose, signed_name, stack, text, title, unread};
 use crate::drawing::Sheet;
@@ -14,18 +14,19 @@ use std::collections::BTreeSet;
 
 const MARGIN: f64 = 8.0;
 const MIN_HEIGHT: f64 = 245.0;
-/// A lower picture has a thin bar, and leaves out the groups of its consumers.
+/// Below this height, the picture has a thinner bar and omits the consumers' group names.
 const FULL_HEIGHT: f64 = 330.0;
-/// The height of the words above the bar, with the space around both.
+/// The height of the heading above the cross-zone traffic bar, including the padding around both.
 const BAR_WORDS: f64 = 30.0;
-/// The most nodes of one kind in a zone, and the most partitions in a broker. The bar counts the others, too.
+/// The maximum number of nodes of one kind drawn per zone, and of partitions per broker. The cross-zone traffic bar
+/// also counts those not drawn.
 const MAX_NODES: usize = 3;
 const MAX_PARTITIONS: usize = 4;
-/// The last offsets of a partition that are drawn.
+/// How many of a partition's latest offsets are drawn.
 const TILES: u64 = 6;
-/// The delay that fills the bar of a consumer.
+/// The latency at which a consumer's latency bar is full.
 const LONGEST_DELAY_US: Micros = 600_000;
-/// The kinds of traffic, in the order of a record's way.
+/// The kinds of traffic, in the order in which a record passes through them.
 const KINDS: [&str; 3] = ["writes", "replication", "reads"];
 
 pub(super) fn draw(sheet: &mut Sheet) {
@@ -77,12 +78,12 @@ fn bar_height(sheet: &Sheet) -> f64 {
     if is_low(sheet) { 14.0 } else { 24.0 }
 }
 
-/// The lines of text in the box of a consumer.
+/// The number of text lines in a consumer's box.
 fn consumer_lines(sheet: &Sheet) -> f64 {
     if is_low(sheet) { 2.0 } else { 3.0 }
 }
 
-/// The nodes of the shown topic in a zone.
+/// Lays out the shown topic's producers and consumers, and the brokers, that are in `zone`.
 fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let (world, line) = (sheet.world, sheet.font + 4.0);
     let producers = world.setup().producers_of(world.topic).map(NodeId::Producer);
@@ -124,7 +125,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     places
 }
 
-/// Returns the bytes per second that leave their zone, for each of [`KINDS`].
+/// Draws the traffic between nodes as bands. Returns the cross-zone bytes per second for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
     let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.projections().clients);
     let writes = activity
@@ -152,7 +153,7 @@ fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64
         let width = (widest * rate as f64 / most).clamp(2.5, 2.0 * widest);
         band(sheet, &[course(start, end)], width, ink, transfers);
     }
-    // A consumer fetches also while it gets nothing.
+    // A consumer keeps fetching even while no records arrive.
     for (node, end) in places.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
         for start in read_replicas(sheet, node.number()).into_iter().filter_map(place) {
             let line = Ink::Soft.stroke(1.5).dashed().path(course(start, *end).path());
@@ -162,14 +163,14 @@ fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64
     crossing
 }
 
-/// The way from one box to another.
+/// Returns the path from one box to another.
 fn course(start: Rect, end: Rect) -> Course {
     let (a, b) = (start.centre(), end.centre());
     if start.bottom() < end.y {
         let lean = (b.x - a.x).clamp(-0.3 * start.w, 0.3 * start.w);
         Course::Upright(Point::new(a.x + lean, start.bottom()), Point::new(b.x, end.y))
     } else if (b.x - a.x).abs() > 2.2 * start.w {
-        // It leads over a broker in between.
+        // The arc passes over a broker in between.
         Course::Arc(a, b, 0.9 * start.h)
     } else {
         Course::Level(a, b)
@@ -182,7 +183,8 @@ fn read_replicas(sheet: &Sheet, consumer: u8) -> BTreeSet<NodeId> {
     owned.filter_map(|owned| Some(owned.read_replica?.into())).collect()
 }
 
-/// A broker with the ends of its logs. A record is hollow until the broker's own high watermark has passed it.
+/// Draws a broker with the tail of each of its logs. A record is hollow until the broker's own high watermark has
+/// passed it.
 fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     let (shown, line, x) = (sheet.shown, sheet.font + 4.0, rect.centre().x);
     let replicas: Vec<_> = shown
@@ -237,9 +239,9 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     sheet.front.extend(draw_tiles(tiles.iter()));
 }
 
-/// A consumer, with the delay of its last record as a bar, and a pile of the records that it has not got.
+/// Draws a consumer, with a bar for the latency of its last record and a pile for its unread records.
 fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
-    /// A consumer that keeps up has fewer unread records.
+    /// The number of unread records from which a consumer counts as lagging.
     const BEHIND: u64 = 30;
     let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
     let unread = unread(sheet, number);
@@ -299,11 +301,11 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     }
 }
 
-/// The bytes that cross zones, as a bar with a part for each kind.
+/// Draws the cross-zone throughput as a bar with a section for each kind of traffic.
 fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     let ((width, height), world) = (sheet.drawing.size, sheet.world);
     let total: u64 = crossing.iter().sum();
-    // Each record crosses at most once to its leader, to each other copy, and to each group.
+    // A record crosses zones at most once to reach its leader, once per follower, and once per group.
     let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
     let most = (highest_load(world) * crossings).max(total).max(1);
     let high = bar_height(sheet);

@@ -1,4 +1,4 @@
-//! The brokers: each with its session, the metadata that it has fetched, and its copy of the partition.
+//! Draws the brokers, each with its session, the metadata that it has fetched, and its replica of the partition.
 
 use super::log::{MetadataLog, ReplicaLog};
 use super::places::{Places, strip};
@@ -12,7 +12,7 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, 
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_format::counted;
 
-/// Brokers are numbered from here among the parts that move.
+/// The offset added to a broker's id to get its animation id, which keeps it apart from the controllers' ids.
 const FIRST_PART: u32 = 100;
 
 pub(super) fn draw<'r>(
@@ -69,7 +69,8 @@ fn replica_place(card: Rect) -> Rect {
     strip(card, 0.65, 0.94)
 }
 
-/// From the active controller to the broker. Without one, it ends at the quorum.
+/// Returns the line from the active controller to a broker, crossed out unless `is_heard`. With no active controller,
+/// the line starts at the quorum's frame.
 fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<Shape> {
     let end = Point::new(rect.centre().x, rect.y - 2.0);
     let active = view.active_controller.and_then(|number| places.controller(number));
@@ -90,7 +91,7 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<
         .collect()
 }
 
-/// The ring of its session, its name and its state.
+/// Returns the header of a broker's card: the session ring, the name and the state.
 fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, room: Rect) -> Vec<Shape> {
     let radius = (room.h * 0.38).min(room.w * 0.13);
     let centre = Point::new(room.x + radius * 1.2, room.centre().y);
@@ -113,7 +114,7 @@ fn crown_place(cell: Rect) -> (Point, f64) {
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
 }
 
-/// Its last records. A copy in the ISR has a green outline.
+/// Returns the shapes of the latest records in a broker's replica. An in-sync replica has a green outline.
 fn replica(
     sheet: &Sheet,
     view: &ClusterView,

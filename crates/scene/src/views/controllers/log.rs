@@ -1,4 +1,5 @@
-//! The last entries of the metadata log. Each copy shows the same offsets, so one that is behind has empty places.
+//! Draws the latest entries of the metadata log. All replicas show the same offsets, so a lagging replica has empty
+//! slots.
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::crown_outline;
@@ -6,32 +7,32 @@ use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, text_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
 
-/// The offsets that all copies show, and the entries that are on their way to one.
+/// The range of metadata log offsets that all replicas show, and the entries in flight to a replica.
 pub(super) struct MetadataLog<'r> {
     /// The log of the active controller, or else the longest one.
     pub(super) entries: &'r [MetadataEntry],
-    /// The offset in the first place. It is no whole number while the entries move up.
+    /// The offset in the first slot. It is fractional while the entries scroll.
     first: f64,
     slots: usize,
     flights: Vec<Shape>,
 }
 
-/// One copy of the log.
+/// One replica of the metadata log, on a controller or a broker.
 pub(super) struct ReplicaLog<'r> {
-    /// The replica's number among the parts that move.
+    /// The id under which the replica is animated.
     pub(super) part: u32,
     pub(super) rect: Rect,
     pub(super) entries: &'r [MetadataEntry],
     /// Entries from this offset on are not known to be committed, and are hollow.
     pub(super) committed: Offset,
-    /// The place of the copy that its entries come from; `None` for the active controller.
+    /// The bounds of the replica that this one fetches from; `None` for the active controller, or if none is active.
     pub(super) source: Option<Rect>,
     pub(super) runs: bool,
 }
 
-/// Outside of a lesson, an entry stands out for this long.
+/// How long a new entry is highlighted outside a lesson.
 const FRESH_US: Micros = 10_000_000;
-/// Offsets move as hundredths, because a small change is no movement.
+/// The factor by which offsets are scaled for easing, which ignores small changes.
 const FINE: f64 = 100.0;
 
 impl<'r> MetadataLog<'r> {
@@ -51,7 +52,7 @@ impl<'r> MetadataLog<'r> {
         }
     }
 
-    /// The controllers that were elected, the last one first.
+    /// Returns the elected controllers in the log, most recent first.
     pub(super) fn leaders(&self) -> impl Iterator<Item = u8> {
         self.entries.iter().rev().filter_map(|entry| match entry.record {
             MetadataRecord::LeaderChange { leader, .. } => Some(leader),
@@ -65,7 +66,8 @@ impl<'r> MetadataLog<'r> {
         around(Point::new(x, strip.centre().y), pitch * 0.88, strip.h.min(pitch * 1.2))
     }
 
-    /// The shapes of the entries that have arrived. The others wait for [`MetadataLog::draw_flights`].
+    /// Returns the shapes of the replica's slots and of the entries that have arrived. Entries in flight are kept for
+    /// [`MetadataLog::draw_flights`].
     pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &ReplicaLog) -> Vec<Shape> {
         let arrived = sheet.ease(copy.part, "log end", copy.entries.len() as f64 * FINE) / FINE;
         let empty = |index: usize| {
@@ -98,7 +100,7 @@ impl<'r> MetadataLog<'r> {
     }
 }
 
-/// Whether it was written in the open step, or a moment ago.
+/// Whether the entry was written during the current lesson step or, outside a lesson, within `FRESH_US`.
 fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
     let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
     let since_us = step.map_or(sheet.now.saturating_sub(FRESH_US), |step| step.at_us);
@@ -106,7 +108,7 @@ fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
     cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
 }
 
-/// An entry has the colour of its epoch, and says what it is about.
+/// Returns the tile of a metadata entry. The colour shows its epoch, and the label what it is about.
 fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64), ids: &BrokerIds) -> Vec<Shape> {
     let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
     let (paint, symbol) = if is_committed {

@@ -1,4 +1,4 @@
-//! The scene *Controllers*: the quorum with its metadata logs, the brokers that fetch from it, and below them the
+//! The view *Controllers*: the quorum with its metadata logs, and the brokers that fetch from it. Below them flow the
 //! records of one partition, which never pass through a controller.
 
 mod brokers;

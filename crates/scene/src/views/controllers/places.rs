@@ -1,4 +1,5 @@
-//! Where the parts of the scene are: the controllers above the brokers, and the clients left and right of those.
+//! The layout of the view *Controllers*: the controllers above the brokers, and the clients to the left and right of
+//! the brokers.
 
 use crate::drawing::Sheet;
 use partitura_draw::Rect;
@@ -7,19 +8,19 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use tiny_sort::stable::{sort, sort_by_key};
 
 pub(super) struct Places {
-    /// Around all controllers.
+    /// The frame around all controllers.
     pub(super) quorum: Rect,
-    /// In the order of the view.
+    /// The controllers' cards, in the order of `ClusterView::controllers`.
     pub(super) controllers: Vec<Rect>,
-    /// As many as fit. Those with a copy of the partition come first when they are chosen.
+    /// The cards of as many brokers as fit. Brokers with a replica of the partition have priority.
     pub(super) brokers: Vec<(BrokerId, Rect)>,
     pub(super) producer: Rect,
     pub(super) consumer: Rect,
-    /// The y of the way of the records, below the brokers.
+    /// The y of the path that the records take below the brokers.
     pub(super) way: f64,
     /// The number of entries that a log shows.
     pub(super) slots: usize,
-    /// The sketch of a cluster with ZooKeeper.
+    /// The bounds of the sketch of a ZooKeeper-based cluster, if it is shown.
     pub(super) past: Option<Rect>,
 }
 
@@ -80,18 +81,18 @@ impl Places {
         }
     }
 
-    /// `None` for a broker that has no place.
+    /// Returns the broker's card, or `None` if the broker is not drawn.
     pub(super) fn broker(&self, id: BrokerId) -> Option<Rect> {
         self.brokers.iter().find(|(own, _)| *own == id).map(|(_, rect)| *rect)
     }
 
-    /// Controllers count from 1.
+    /// Returns the card of a controller. Controllers are numbered from 1.
     pub(super) fn controller(&self, number: u8) -> Option<Rect> {
         self.controllers.get(usize::from(number).wrapping_sub(1)).copied()
     }
 }
 
-/// Cards of equal width, centred in the room.
+/// Returns a row of `count` cards of equal width, centred in `room`.
 fn row(room: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
     let pitch = ((room.w + gap) / count.max(1) as f64).min(widest + gap);
     let left = room.centre().x - (pitch * count as f64 - gap) / 2.0;
@@ -99,7 +100,7 @@ fn row(room: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
     (0..count).map(card).collect()
 }
 
-/// A strip of a card, between two shares of its height.
+/// Returns a horizontal strip of a card. `from` and `to` are fractions of the card's height.
 pub(super) fn strip(card: Rect, from: f64, to: f64) -> Rect {
     let pad = (card.w * 0.05).clamp(3.0, 10.0);
     Rect::new(

@@ -1,4 +1,4 @@
-//! The controllers: who is active, who follows, and who asks for votes.
+//! Draws the controller quorum: which controller is active, which follow, and which request votes.
 
 use super::log::{MetadataLog, ReplicaLog};
 use super::places::{Places, strip};
@@ -39,7 +39,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
             part: seen.number.into(),
             rect: log_strip(rect),
             entries: controller.metadata_log(),
-            // A process that has ended or just started has forgotten what is committed.
+            // A controller that has stopped or just restarted does not know its high watermark.
             committed: Some(seen.high_watermark)
                 .filter(|known| *known > 0)
                 .unwrap_or(seen.log_end),
@@ -53,7 +53,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
     crowns(sheet, view, places, log);
 }
 
-/// Green while a controller is active, and red while too few run to elect one.
+/// Draws the quorum's frame: green while a controller is active, and red while no majority is running.
 fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
     let (running, all) = (
         view.controllers.iter().filter(|one| runs(one)).count(),
@@ -162,7 +162,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     shapes
 }
 
-/// The crown moves to the winner of an election. A hollow one stays with an earlier winner that is still down.
+/// Draws the crown on the winner of the latest election, and a hollow crown on the previous leader if it is still down.
 fn crowns(sheet: &mut Sheet, view: &ClusterView, places: &Places, log: &MetadataLog) {
     let Some(wearer) = view.active_controller.or(log.leaders().next()) else {
         return;

@@ -1,4 +1,4 @@
-//! The way of the records: from the producers to the leader, and from there to the consumers.
+//! Draws the path of the records: from the producers to the leader, and from there to the consumers.
 
 use super::places::Places;
 use crate::drawing::{Click, Sheet};
@@ -12,9 +12,9 @@ use partitura_format::{counted, grouped};
 use partitura_run::projections::traffic::Samples;
 use partitura_run::symptom::{Severity, SymptomKind};
 
-/// An edge is live for this long after a record.
+/// How long an edge is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_000_000;
-/// A full producer has the records of this many seconds.
+/// How many seconds' worth of waiting records fill the producer's pile.
 const FULL_S: u64 = 36;
 
 pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
@@ -50,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
 }
 
 fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partition: u16) -> Vec<Shape> {
-    // A dot takes about four seconds of wall time.
+    // A dot travels for about four seconds of wall-clock time.
     let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * 4.0;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let passed = |level| {
@@ -69,7 +69,8 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     sheet.edge(courses, width)
 }
 
-/// The box of a client with its name, the centre and the radius of its symbol, and the room below that.
+/// Returns the shapes of a client's box and name, the centre and radius for its symbol, and the free space below the
+/// symbol.
 fn client(
     sheet: &Sheet,
     rect: Rect,
@@ -90,7 +91,7 @@ fn client(
     )
 }
 
-/// `waiting` is `None` unless records are held up.
+/// Draws the producers' box. `waiting` is the number of blocked records, or `None` if writes are not blocked.
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
     let (mut shapes, (centre, radius), room) =
         client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
@@ -116,7 +117,7 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
     sheet.thing("producers".to_owned(), rect, words, Click::NOTHING).value = Some(waiting.unwrap_or(0));
 }
 
-/// The consumers show the records of the last second.
+/// Draws the consumers' box with the records processed in the last second.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
     let (mut shapes, (centre, radius), room) = client(sheet, rect, ["Consumer", "Cons."], None);
     let processed = sheet.run.projections().traffic.processed.newest(0);

@@ -1,4 +1,5 @@
-//! A sketch of a cluster before KRaft: two systems. It is grey and does not move, because ZooKeeper is not simulated.
+//! A sketch of a cluster before KRaft, with ZooKeeper and Kafka as two systems. It is grey and static, because
+//! ZooKeeper is not simulated.
 
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Rule, crown};
@@ -37,7 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
     sheet.part("zookeeper", room, WORDS.to_owned(), Click::NOTHING);
 }
 
-/// A frame with a name, and the room below the name.
+/// Returns the shapes of a named frame, and the space inside it below the name.
 fn system(rect: Rect, name: &str, size: f64) -> ([Shape; 2], Rect) {
     let label = text_at(rect.centre().x, rect.y + size, size, name).strong().middle();
     let room = Rect::new(
@@ -59,7 +60,7 @@ fn thirds(room: Rect) -> [Point; 3] {
     [1.0, 3.0, 5.0].map(|sixths| Point::new(room.x + room.w * sixths / 6.0, room.centre().y))
 }
 
-/// Three servers, and their tree of nodes.
+/// Returns the shapes of three ZooKeeper servers and their tree of znodes.
 fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
     let [servers, nodes] = if is_upright {
         [(0.0, 0.4), (0.48, 0.5)].map(|(from, part)| Rect::new(room.x, room.y + room.h * from, room.w, room.h * part))
@@ -79,7 +80,7 @@ fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
 }
 
 fn tree(room: Rect) -> Vec<Shape> {
-    /// Each node with its place in the room, and its parent.
+    /// The x and y of each node as fractions of the bounds, and the index of its parent.
     const NODES: [(f64, f64, usize); 8] = [
         (0.5, 0.1, 0),
         (0.28, 0.5, 0),
@@ -102,7 +103,7 @@ fn tree(room: Rect) -> Vec<Shape> {
         .collect()
 }
 
-/// The first of them is the controller.
+/// Returns the shapes of three brokers, of which the first is the controller.
 fn brokers(room: Rect) -> Vec<Shape> {
     let (centres, width) = (thirds(room), room.w * 0.27);
     let height = room.h.min(width * 1.2);

@@ -1,11 +1,11 @@
-//! The picture of *Disks* in words.
+//! The legend and the screen reader text of the view *Disks*.
 
 use super::machine::{Machine, ReplicaRole};
 use super::scene::DisksScene;
 use partitura_format::{counted, grouped};
 
 impl DisksScene {
-    /// What a block stands for, and what is left out.
+    /// Returns the legend: how many records a block represents, and how many partitions are not drawn.
     pub(super) fn legend(&self) -> String {
         if self.machines.iter().any(Machine::has_only_level) {
             return "Each colour is a partition.".to_owned();
@@ -25,7 +25,7 @@ impl DisksScene {
         legend
     }
 
-    /// The whole picture, for screen readers.
+    /// Describes the whole picture for screen readers.
     pub(super) fn description(&self) -> String {
         let receipts = self.receipts.iter().map(|receipts| {
             let acknowledged = counted(receipts.acknowledged, "acknowledged record");

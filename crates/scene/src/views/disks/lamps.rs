@@ -1,4 +1,4 @@
-//! The lamps beside the machines: that of the disks, and all others while they are lit.
+//! Draws the alert lamps beside the machines: the disk lamp always, and the others only while their alert fires.
 
 use super::machine::Machine;
 use crate::alerts::{Lamp, draw_lamps};
@@ -6,7 +6,8 @@ use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
 use partitura_engine::sim::Metric;
 
-/// The wire of a full disk begins at its limit. That of a missing copy begins on top of its machine.
+/// Draws the lamps, wired to the machines concerned. A disk alert's wire starts at the disk's threshold line. Other
+/// wires, such as for a missing replica, start on top of the machine.
 pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], room: Rect) {
     let shown = lamps
         .iter()

@@ -1,4 +1,4 @@
-//! How full a disk of limited size is, as a level in its cylinder.
+//! The usage of a disk of limited size, drawn as a fill level in its cylinder.
 
 use super::machine::{MachinePlaces, replica_of};
 use partitura_draw::Rect;
@@ -6,10 +6,10 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::{Command, Focus, Metric};
 
-/// What takes a part of a disk.
+/// A kind of data that takes up disk space, drawn as one layer of the fill level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stratum {
-    /// The files of deleted segments, which are still there.
+    /// The files of deleted segments that have not been removed yet.
     Deleted,
     /// The log of a partition that is drawn; `None` for all other logs.
     Log(Option<u16>),
@@ -18,22 +18,22 @@ pub(super) enum Stratum {
 /// The used part of a disk.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct DiskLevel {
-    /// From 0 to 100.
+    /// The disk usage, from 0 to 100.
     pub(super) percent: u64,
-    /// The part of that which deleted files take.
+    /// The percentage of the whole disk that the files of deleted segments take up.
     pub(super) deleted_percent: u64,
-    /// From the bottom up. The height of each is its bytes.
+    /// The layers of the fill level, from the bottom up. Their heights are proportional to their bytes.
     pub(super) strata: Vec<(Stratum, Rect)>,
-    /// The y of its upper edge.
+    /// The y of the top of the fill level.
     pub(super) surface: f64,
     /// The y at which the alert fires; `None` in a run without alerts.
     pub(super) limit: Option<f64>,
-    /// Whether records arrive.
+    /// Whether records are being written to the disk.
     pub(super) is_filling: bool,
 }
 
 impl DiskLevel {
-    /// `None` if the disks have no limit.
+    /// Computes the fill level of a broker's disk. Returns `None` if the disks have no size limit.
     pub(super) fn new(world: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
         let (percent, broker) = (world.disk_percent(id)?, world.broker_of(id)?);
         let (size, used) = (world.setup().broker.disk_bytes, broker.stored_bytes(world.now()));
@@ -67,7 +67,8 @@ impl DiskLevel {
 }
 
 impl MachinePlaces {
-    /// If the script gives the brokers larger disks later, the cylinder leaves space for them.
+    /// Returns the layout with the disk drawn lower if the scenario enlarges the disks later, so that the cylinder has
+    /// space to grow.
     pub(super) fn with_disk_of(&self, world: Focus) -> Self {
         let size = world.setup().broker.disk_bytes;
         let later = world.setup().commands.iter().filter_map(|(_, command)| match command {

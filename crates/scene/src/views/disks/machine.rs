@@ -1,4 +1,4 @@
-//! One broker's machine: its memory above its disk, and a lane for each copy that it has.
+//! One broker's machine: its memory above its disk, and a lane for each of its replicas.
 
 use super::blocks::{BlockState, LARGEST, RecordBlock};
 use super::level::DiskLevel;
@@ -14,32 +14,29 @@ use partitura_engine::sim::{Focus, ProcessState};
 /// A broker, and what it stores.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Machine {
-    /// The broker.
     pub(super) broker: BrokerId,
-    /// `Broker 2`.
+    /// The display name, such as `Broker 2`.
     pub(super) name: String,
-    /// The state of its process.
+    /// The state of the broker's process.
     pub(super) status: ProcessStatus,
-    /// The state of the broker's process in words, as in the view *Brokers*: `cut off, fenced`.
+    /// The state of the broker's process as text, as in the view *Brokers*: `cut off, fenced`.
     pub(super) state: String,
-    /// How full its disk is; `None` if the disk has no limit.
+    /// The fill level of the disk; `None` if the disk has no size limit.
     pub(super) level: Option<DiskLevel>,
-    /// The broker's places.
     pub(super) places: MachinePlaces,
-    /// The broker's copies of the topic, and then those of all other topics.
+    /// A lane for each of the broker's replicas of the topic, then one for all other topics.
     pub(super) lanes: Vec<ReplicaLane>,
-    /// How records get from its memory to its disk; `None` while none are on that way.
+    /// How records get from the page cache to the disk; `None` if nothing is being written or the memory is not drawn.
     pub(super) way_to_disk: Option<WayToDisk>,
 }
 
-/// The parts of a machine.
+/// The bounds of a machine's frame, memory and disk.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct MachinePlaces {
     /// The whole machine. Its name is at the top.
     pub(super) frame: Rect,
     /// The page cache, if it is drawn. Without it, all records are drawn on the disk.
     pub(super) memory: Option<Rect>,
-    /// The disk.
     pub(super) disk: Rect,
 }
 
@@ -48,44 +45,44 @@ pub(super) struct MachinePlaces {
 pub(super) enum WayToDisk {
     /// Each write is flushed.
     Flushed,
-    /// The operating system writes them back, after this share of its longest wait: from 1 down to 0.
+    /// The operating system writes the records back later. The value is the time left as a fraction of the longest
+    /// delay, from 1 down to 0.
     WrittenBack(f64),
 }
 
-/// What a copy is in its partition.
+/// The role of a replica in its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReplicaRole {
-    /// The replica leads.
     Leader,
     /// The replica follows, or its broker is down.
     Follower,
-    /// The replica runs, but is not in sync: a new copy, or one that was away.
+    /// The broker is running, but the replica is not in the ISR: it is new, or was offline.
     CatchingUp,
 }
 
-/// A copy of a partition. It has the same place in each machine.
+/// The lane of one replica. A partition's lane has the same position in every machine.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct ReplicaLane {
-    /// `None` for the copies of all other topics. Each of them is one block.
+    /// The partition; `None` for the lane of all other topics, in which each replica is one block.
     pub(super) partition: Option<u16>,
-    /// The replica's role.
     pub(super) role: ReplicaRole,
-    /// The replica's place on the disk. Its name is below.
+    /// The lane's bounds on the disk. The label is drawn below them.
     pub(super) rect: Rect,
     /// The replica's records, oldest first.
     pub(super) blocks: Vec<RecordBlock>,
-    /// The number of its records on the disk, in memory only, and lost in the power cut that still lasts.
+    /// The number of the replica's records that are on disk, in memory only, and lost in the ongoing power cut.
     pub(super) records: [u64; 3],
 }
 
-/// What all machines of a picture have in common.
+/// The scale that all machines of a picture share: the number of lanes and the block size.
 pub(super) struct MachineScale {
     pub(super) lanes: usize,
     pub(super) records_per_block: u64,
     pub(super) stack: Stack,
 }
 
-/// The offsets at which a copy starts, leaves the disk, ends, and ended before the power cut that still lasts.
+/// Returns four offsets of a replica: the log start, the end of what is on disk, the log end, and the log end before
+/// the ongoing power cut.
 pub(super) fn stretches(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
     let log = replica.log();
     let is_by_power_cut = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
@@ -105,7 +102,7 @@ pub(super) fn stretches(world: Focus, broker: &BrokerView, replica: &Replica, ha
     ]
 }
 
-/// A broker's copy of a partition of the shown topic.
+/// Returns a broker's replica of a partition of the shown topic.
 pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16) -> Option<&'w Replica> {
     world
         .broker_of(broker)?
@@ -113,7 +110,7 @@ pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16)
 }
 
 impl MachinePlaces {
-    /// The height of the name of a machine, and that of the name of a lane.
+    /// The height of a machine's header. `FOOT` is the height of a lane's label.
     pub(super) const HEAD: f64 = 26.0;
     const FOOT: f64 = 22.0;
 
@@ -133,7 +130,7 @@ impl MachinePlaces {
             };
         }
         let gap = (inner.h * 0.11).clamp(16.0, 44.0);
-        // The memory has half as many places as the disk.
+        // The memory holds half as many blocks as the disk.
         let height = ((inner.h - gap - Self::FOOT - 14.0) / 3.0).max(0.0) + 8.0;
         Self {
             frame,
@@ -142,7 +139,7 @@ impl MachinePlaces {
         }
     }
 
-    /// The index of a lane's blocks on the disk, and that in the memory.
+    /// Returns the bounds of lane `index` on the disk and, if the memory is drawn, in the memory.
     pub(super) fn lane(&self, index: usize, lanes: usize) -> (Rect, Option<Rect>) {
         let width = (self.disk.w - 6.0) / lanes as f64;
         let gap = (width * 0.06).min(3.0);
@@ -162,7 +159,8 @@ impl MachinePlaces {
 }
 
 impl Machine {
-    /// The machine with its copies of `partitions`. A further lane of `scale` is for the other topics.
+    /// Builds a machine with the broker's replicas of `partitions`. If `scale` has an extra lane, that lane shows the
+    /// other topics.
     pub(super) fn new(
         (world, shown): (Focus, &ShownRun),
         broker: &BrokerView,
@@ -198,19 +196,19 @@ impl Machine {
         }
     }
 
-    /// Whether the level of its disk stands for its records, in place of their blocks.
+    /// Whether the records are shown only as the disk's fill level, without blocks.
     pub(super) fn has_only_level(&self) -> bool {
         self.level.is_some() && self.places.memory.is_none()
     }
 
-    /// The broker's copy of a partition.
+    /// Returns the lane of the broker's replica of `partition`, if it has one.
     pub(super) fn lane(&self, partition: u16) -> Option<&ReplicaLane> {
         self.lanes.iter().find(|lane| lane.partition == Some(partition))
     }
 }
 
 impl ReplicaLane {
-    /// The middle of its upper edge.
+    /// The midpoint of the lane's top edge.
     pub(super) fn top(&self) -> Point {
         Point::new(self.rect.centre().x, self.rect.y)
     }
@@ -227,10 +225,13 @@ impl WayToDisk {
 
 fn way_to_disk(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<WayToDisk> {
     let config = &world.setup().broker;
+    // With `flush.messages=1` every write is flushed, so nothing waits for the write-back.
     if config.flush_messages_of(replica.log().config()) == Some(1) {
         return ProcessStatus::from(broker.process).runs().then_some(WayToDisk::Flushed);
     }
     let left_us = replica.log().write_back_us(world.now())? - world.now();
+    // At worst, a dirty page must first expire and then wait for the next write-back. Both settings are in
+    // centiseconds.
     let longest_us = f64::from(config.dirty_expire_cs + config.dirty_writeback_cs) * 10_000.0;
     Some(WayToDisk::WrittenBack((left_us as f64 / longest_us).min(1.0)))
 }
@@ -249,7 +250,7 @@ fn copy_lane(
     let each = scale.records_per_block;
     let first = start / each;
     let after = |offset: Offset| if offset > start { offset.div_ceil(each) } else { first };
-    // A block is in the worst state of its records.
+    // A block takes the worst state of any of its records.
     let first_in_memory = if on_disk < lost_end { on_disk / each } else { after(end) };
     let block = |number: u64| {
         let (area, place, state) = match in_memory.filter(|_| number >= first_in_memory) {

@@ -1,4 +1,4 @@
-//! The view *Disks*: each broker as a machine, with the records of its copies in its memory and on its disk.
+//! The view *Disks*: each broker as a machine, with the records of its replicas in memory and on disk.
 
 mod blocks;
 mod describe;

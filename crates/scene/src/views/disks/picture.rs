@@ -1,4 +1,4 @@
-//! Draws the machines: the memory as a chip, the disk as a cylinder, and a lane for each copy.
+//! Draws the machines: the memory as a chip, the disk as a cylinder, and a lane for each replica.
 
 use super::blocks::{BlockState, RecordBlock};
 use super::lamps;
@@ -60,12 +60,13 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     );
 }
 
-/// The colour of a partition, or of the other topics. None is red, which is for a loss.
+/// Returns the colour of a partition, or of the other topics for `None`. Red is never used, because it marks lost
+/// records.
 fn colour(partition: Option<u16>) -> Colour {
     Colour::from_rank(partition.map_or(7, |index| [1, 2, 0, 3, 6, 4][usize::from(index % 6)]))
 }
 
-/// `copy` tells apart the lanes of a picture.
+/// Returns the tile of a block. `copy` distinguishes blocks with the same number in different lanes.
 fn tile(block: &RecordBlock, copy: u16, colour: Colour) -> Tile {
     let id = TileId {
         subject: NO_RECORD,
@@ -176,7 +177,8 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     );
 }
 
-/// A bolt, which is struck out without power. Then the name, and the state or the use of the disk.
+/// Returns a machine's header: a power symbol (struck out during a power cut), the name, and the state or the disk
+/// usage.
 fn head(machine: &Machine) -> Vec<Shape> {
     const BOLT: [(f64, f64); 6] = [
         (0.25, -1.0),
@@ -218,7 +220,8 @@ fn head(machine: &Machine) -> Vec<Shape> {
     shapes
 }
 
-/// The memory, and the arrow from there to the disk. The ring around that runs down until the write-back.
+/// Returns the shapes of the memory chip and its arrow to the disk. A ring around the arrow counts down to the
+/// write-back.
 fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
     const ARROW: [(f64, f64); 7] = [
         (-0.35, -1.0),
@@ -262,7 +265,8 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
     shapes
 }
 
-/// With `is_alone` it stands for the records. Otherwise it is pale, and their blocks are in front of it.
+/// Returns the shapes of a disk's fill level. With `is_alone` the level replaces the record blocks; otherwise it is a
+/// pale background for them.
 fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     let (opacity, x, mut shapes) = (if is_alone { 1.0 } else { 0.35 }, disk.centre().x, Vec::new());
     for (kind, place) in &level.strata {

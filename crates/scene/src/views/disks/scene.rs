@@ -1,4 +1,4 @@
-//! Places the machines in their racks, and the producers above them.
+//! The layout of the view *Disks*: the machines in their racks, and the producers above them.
 
 use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
 use super::machine::{Machine, MachinePlaces, MachineScale, ReplicaRole, replica_of, stretches};
@@ -11,58 +11,59 @@ use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
 use tiny_sort::stable::sort_by_key;
 
-/// The most partitions that are drawn.
+/// The maximum number of partitions that are drawn.
 const MAX_PARTITIONS: usize = 12;
-/// The most machines side by side, for each 100 pixels.
+/// The maximum number of machines in a row per 100 pixels of width.
 const MACHINES_PER_100: f64 = 1.2;
-/// The height of the line that says what a block is, and that of the name of a rack.
+/// The height of a text line: the legend, or the name of a rack.
 const LINE: f64 = 20.0;
 
 /// The picture of *Disks*, in CSS pixels.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct DisksScene {
-    /// The picture's width and its height. With many brokers it is higher than the stage.
+    /// The picture's width and height. With many brokers it is taller than the viewport.
     pub(super) size: (f64, f64),
     /// The brokers, rack by rack.
     pub(super) machines: Vec<Machine>,
-    /// The racks. One that continues in the next row has two frames.
+    /// The frames of the racks. A rack that continues in the next row has two frames.
     pub(super) racks: Vec<RackFrame>,
-    /// What the producers count as stored, with the detail `acks`.
+    /// The records acknowledged to the producers. Only drawn with the detail `acks`.
     pub(super) receipts: Option<Receipts>,
-    /// For each copy that catches up: its partition, and the curve from its leader to it (start, control point, end).
+    /// An arrow for each replica that is catching up: its partition, and the curve from the leader to it (start,
+    /// control point, end).
     pub(super) copying: Vec<(u16, [Point; 3])>,
     /// The number of records that a block stands for.
     pub(super) records_per_block: u64,
     /// The number of partitions that are not drawn.
     pub(super) left_out: usize,
-    /// The alerts, in a run that has them, and their room.
+    /// The alert lamps and their bounds; `None` in a run without alerts.
     pub(super) lamps: Option<(Vec<Lamp>, Rect)>,
 }
 
-/// The machines that fail together.
+/// The frame around the machines of one rack.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct RackFrame {
-    /// `rack a`.
+    /// The label, such as `rack a`.
     pub(super) name: String,
-    /// Around its machines, with its name at the bottom.
+    /// The bounds around the rack's machines, with space for the label at the bottom.
     pub(super) rect: Rect,
 }
 
-/// The acknowledgements that the producers have.
+/// The box that shows the records acknowledged to the producers, and how many of them were lost.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Receipts {
-    /// The acknowledgements' box. Its words are at the top.
+    /// The bounds of the box. The text is at the top.
     pub(super) rect: Rect,
     /// The acknowledged records; the lost ones come last.
     pub(super) blocks: Vec<RecordBlock>,
     /// The number of acknowledged records.
     pub(super) acknowledged: u64,
-    /// The number of those that no leader has any more.
+    /// The number of acknowledged records that no leader has any more.
     pub(super) lost: u64,
 }
 
 impl DisksScene {
-    /// The picture of the shown topic on a stage of that width and height.
+    /// Lays out the picture of the shown topic for a viewport of the given width and height.
     pub(super) fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
         let view = &shown.view;
         let partitions = &view.partitions[..view.partitions.len().min(MAX_PARTITIONS)];
@@ -112,7 +113,8 @@ impl DisksScene {
         scene
     }
 
-    /// Lets the records of a partition come from above to its leader, and from there to the other copies.
+    /// Sets where a partition's blocks fly in from: the leader's from the y `above`, the followers' from the leader.
+    /// Adds an arrow for each replica that is catching up.
     fn connect(&mut self, partition: u16, above: f64) {
         let mut lanes = self.machines.iter().filter_map(|machine| machine.lane(partition));
         let Some(leader) = lanes.find(|lane| lane.role == ReplicaRole::Leader).cloned() else {
@@ -138,7 +140,8 @@ impl DisksScene {
                 }
                 if lane.role == ReplicaRole::CatchingUp {
                     let [from, to] = [leader.top(), lane.top()].map(|end| Point::new(end.x, top.unwrap_or(end.y)));
-                    // A curve rises half as far as its control point. Longer ways go higher, so that they stay apart.
+                    // A curve rises half as far as its control point. Longer curves rise higher, so that they stay
+                    // apart.
                     let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);
                     let bend = Point::new(f64::midpoint(from.x, to.x), to.y.min(from.y) - rise);
                     self.copying.push((partition, [from, bend, to]));
@@ -151,7 +154,7 @@ impl DisksScene {
 impl Receipts {
     fn new(world: Focus, rect: Rect, each: u64) -> Self {
         let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().outcomes.lost);
-        // They are those of all partitions, also the deleted ones, and may need larger blocks.
+        // These counts cover all partitions and include deleted records, so they may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
         let area = Rect::new(
             rect.x + 0.8 * rect.h,
@@ -224,7 +227,8 @@ fn racks(brokers: &[&BrokerView], frames: &[Rect]) -> Vec<RackFrame> {
     racks.filter_map(frame).collect()
 }
 
-/// The smallest blocks with which the longest copy fits on the disk, and the longest tail into the memory.
+/// Returns the scale with the fewest records per block at which the longest replica fits on the disk, and the longest
+/// unflushed tail fits in the memory.
 fn scale(
     world: Focus,
     brokers: &[&BrokerView],

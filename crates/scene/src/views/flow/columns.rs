@@ -1,23 +1,23 @@
-//! Where the columns of the picture are, and how many rows they have room for.
+//! The positions of the picture's columns, and how many rows fit in them.
 
-/// What the picture has, besides lanes and consumers.
+/// The optional parts of the picture, besides lanes and consumers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Extras {
-    /// The keys and the hash. Without them, the producers are one source.
+    /// Whether the keys and the hash are drawn. Without them, the producers are drawn as one source.
     pub(super) keys: bool,
-    /// The producers have cards in the place of the keys.
+    /// Whether producer cards are drawn instead of the keys.
     pub(super) senders: bool,
-    /// The number of characters in the longest of the first keys and the typed one.
+    /// The length in characters of the longest key, among the workload's first keys and the key that the user typed.
     pub(super) longest_key: usize,
-    /// Records wait in front of `send()`.
+    /// Whether records are waiting for a blocked `send()`.
     pub(super) backlog: bool,
-    /// The sum, or the order of the named records, right of the consumers.
+    /// Whether there is a column right of the consumers, such as the sum or the read order of the named records.
     pub(super) tail: bool,
     /// Whether the sum is drawn right of the consumers. It needs space for the counts.
     pub(super) sum: bool,
-    /// Retry topics and the dead-letter topic.
+    /// The number of lanes for retry topics and the dead-letter topic.
     pub(super) side_lanes: usize,
-    /// The consumers have workers, which need wider cards.
+    /// Whether the consumers have workers, which need wider cards.
     pub(super) workers: bool,
 }
 
@@ -26,12 +26,12 @@ pub(super) struct Extras {
 pub(super) struct Columns {
     /// The width and the height of the picture.
     pub(super) size: (f64, f64),
-    /// A phone, or one of two runs: names are left out.
+    /// Whether the picture is narrow, as on a phone or beside a second run. Names are then omitted.
     pub(super) is_narrow: bool,
     pub(super) keys: f64,
-    /// Where the bands begin.
+    /// The x at which the bands from the keys begin.
     pub(super) source: f64,
-    /// The left and the right edge of the hash.
+    /// The left and right edges of the gate that represents the hash.
     pub(super) gate: (f64, f64),
     pub(super) lane: (f64, f64),
     pub(super) card: (f64, f64),
@@ -48,11 +48,11 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    /// The headings are above this line.
+    /// The height of the column headings.
     pub(super) const HEAD: f64 = 24.0;
     const MIN_PITCH: f64 = 30.0;
     const MIN_SIDE_PITCH: f64 = 24.0;
-    /// Up to this number of rows are pressed together, so that none of them is left out.
+    /// The maximum number of rows that are squeezed together so that none is omitted, and their minimum pitch.
     const PRESSED: (usize, f64) = (12, 18.5);
 
     pub(super) fn new((width, height): (f64, f64), partitions: usize, extras: Extras) -> Self {
@@ -81,7 +81,7 @@ impl Columns {
             (false, true) => (0.15 * width).min(176.0),
             (false, false) => (0.2 * width).clamp(168.0, 230.0),
         };
-        // Without the keys, the links are the subject: a rebalance needs room to cross them.
+        // Without the keys, the links to the consumers are the focus, and they need space to cross in a rebalance.
         let link = width * if extras.keys { 0.04 } else { 0.095 };
         let source = pad + keys_width;
         let tail = (width - pad - rail - tail_width, width - pad - rail);
@@ -126,8 +126,8 @@ impl Columns {
     }
 }
 
-/// The centres of rows with those least heights, spread evenly between two edges. If they need more room than there is,
-/// all of them get less.
+/// Returns the y centres of rows with the given minimum heights, spread evenly between `top` and `bottom`. If they do
+/// not fit, all rows shrink.
 pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
     let room = bottom - top;
     let (mut low, mut high) = (0.0, max_pitch);

@@ -1,4 +1,4 @@
-//! The picture in words, for screen readers and tooltips.
+//! Text descriptions of the picture, for screen readers and tooltips.
 
 use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
 use super::record::{FlowRecord, FlowRecordId, Station};
@@ -6,7 +6,7 @@ use crate::rates::rate_text;
 use partitura_draw::RecordLook;
 use partitura_format::{counted, grouped, percent_rounded, time_exact};
 
-/// The whole picture in a few sentences.  The page puts what is wrong in front of them.
+/// Describes the whole picture in a few sentences. The page prepends the symptoms.
 pub(super) fn describe(model: &FlowModel) -> String {
     let mut sentences = Vec::new();
     let partitions = counted(model.partitions.into(), "partition");

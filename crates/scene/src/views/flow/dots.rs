@@ -1,17 +1,18 @@
-//! Records that are too many to follow. Some of them are dots that run along the bands and the links.
+//! Draws a sample of the records as dots that move along the bands and links, when there are too many to follow one by
+//! one.
 
 use super::layout::FlowScene;
 use partitura_draw::{Dot, Point, on_curve};
 use partitura_engine::base::Micros;
 use partitura_run::projections::traffic::{Sample, Samples, Traffic};
 
-/// The wall time in which a dot crosses the picture.
+/// The wall-clock time that a dot takes to cross the picture.
 const CROSSING_MS: f64 = 2_600.0;
-/// About this many dots are on the bands and in the lanes of a wide picture.
+/// The target number of dots on the bands and in the lanes of a wide picture.
 const WANTED: f64 = 0.7 * Samples::KEPT as f64;
 
-/// Adds the dots of that moment, which may be later than the scene's. A dot's place follows from the time at which its
-/// record was sent or processed.
+/// Adds the dots for the time `now`, which may be later than the scene's. A dot's position follows from when its record
+/// was sent or processed.
 pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
     let (story, columns) = (&scene.model.story, &scene.columns);
     if story.is_slow {

@@ -1,4 +1,5 @@
-//! How a key finds its partition, as a chain of boxes below the picture. The numbers are those of the engine's hashes.
+//! The steps by which a key is hashed to its partition, as a chain of boxes below the picture. The numbers come from
+//! the engine's hash functions.
 
 use super::model::{FlowBand, FlowSource, Story};
 use crate::computation;
@@ -18,25 +19,26 @@ use partitura_run::projections::traffic::{NamedRecord, RouteKey};
 pub(super) struct HashChain {
     /// The colour of the key.
     pub(super) colour: Colour,
-    /// The key is first, and the partition last.
+    /// The steps, from the key to the partition.
     pub(super) boxes: Vec<HashBox>,
 }
 
-/// One step.
+/// One step in the computation of a key's partition.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct HashBox {
-    /// What is done: `mod 6`.
+    /// The operation, such as `mod 6`.
     pub(super) step: String,
-    /// What comes of it.
+    /// The result of the operation.
     pub(super) result: String,
     /// The hash as 32 bits, so that one sees how much a single letter changes.
     pub(super) bits: Option<u32>,
-    /// A step inside the hash function. It opens on a click.
+    /// Whether this is a step inside the hash function. Such steps are only shown after a click.
     pub(super) is_inner: bool,
 }
 
 impl HashChain {
-    /// `key "anna", murmur2 1 234, mod 6 P4.`
+    /// Returns the chain as a sentence, without the hash function's inner steps:
+    /// `key: "anna", murmur2: 1 234, mod 6: P4.`
     pub(super) fn words(&self) -> String {
         let outer = self.boxes.iter().filter(|one| !one.is_inner);
         let steps: Vec<String> = outer.map(|one| format!("{}: {}", one.step, one.result)).collect();
@@ -65,7 +67,7 @@ impl HashBox {
 
 const MAX_LETTERS: usize = 20;
 
-/// The different partitioners of the producers.
+/// Returns the distinct partitioners that the producers use.
 pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
     let mut classes = Vec::new();
     for producer in &view.producers {
@@ -83,11 +85,11 @@ pub(super) fn is_keyless(world: Focus, sources: &[FlowSource]) -> bool {
     let bands = sources.iter().flat_map(|source| &source.bands);
     let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
     let rate = |bands: &[&FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
-    // The rates follow a new rule only slowly.
+    // The measured rates lag behind a change of the key rule.
     !without.is_empty() && (matches!(world.key_rule(), KeyRule::None) || rate(&without) >= rate(&with))
 }
 
-/// One chain, or two that the story compares: two salted records, or two partitioners.
+/// Returns the hash chains to draw: one, or two to compare two salted records or two partitioners.
 pub(super) fn chains(
     world: Focus,
     view: &ClusterView,
@@ -134,22 +136,23 @@ pub(super) fn chains(
     chains
 }
 
-/// While a question is open, a chain ends after its key, because its partition may be the answer.
+/// Cuts a chain off after its key while a lesson question is open, because the partition may be the answer.
 pub(super) fn conceal(chain: &mut HashChain) {
     chain.boxes.truncate(1);
     chain.boxes.push(HashBox::new("partition", "?"));
 }
 
-/// The subjects and the keys of the named records. Otherwise the first key of the story, or the most frequent one.
+/// Returns the (subject, key) pairs whose hashing is shown: those of the named records, else the first highlighted key,
+/// else the most frequent one.
 fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
-    /// A subject with several keys shows each of them this long, on the wall clock.
+    /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
     let whole = |subject, key| match key {
         RouteKey::Own => Some((subject, subject)),
         RouteKey::Part(key) => Some((subject, key)),
         RouteKey::Many | RouteKey::None => None,
     };
-    // A record from before a change of the rule has a key that no band has any more.
+    // A record sent before the key rule changed has a key that no band carries any more.
     let has_band = |record: &&NamedRecord| {
         let mut bands = sources.iter().flat_map(|source| &source.bands);
         record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
@@ -163,7 +166,7 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     }
     let own = sources.iter().filter(|source| source.subject.is_some());
     let of_story = own.clone().find(|source| source.subject == story.keys.first().copied());
-    // The dictionary has the subjects in the order of their rank.
+    // Subject ids are ordered by frequency, most frequent first.
     let Some(source) = of_story.or_else(|| own.min_by_key(|source| source.subject)) else {
         return Vec::new();
     };
@@ -182,7 +185,8 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     keys.get(turn % keys.len().max(1)).copied().into_iter().collect()
 }
 
-/// `None` if that partitioner does not hash the key.
+/// Returns the steps from `key` to its partition, or `None` if the partitioner does not hash keys or there are no
+/// partitions.
 fn boxes(
     class: &PartitionerClass,
     subject: Option<&str>,
@@ -207,7 +211,7 @@ fn boxes(
         boxes.push(HashBox::word("final mix", hash));
     }
     boxes.push(match rule.algorithm {
-        // The SHA-1 hash is divided as a whole. Its 49 digits would not help the reader.
+        // The modulo is taken of the whole SHA-1 hash, whose 49 digits would not help the reader.
         Algorithm::Sha1 => HashBox::new(rule.algorithm.name(), "160 bits"),
         algorithm => HashBox {
             bits: Some(rule.sign.of(hash)),

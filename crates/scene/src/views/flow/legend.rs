@@ -1,4 +1,4 @@
-//! The marks of the picture, each with its meaning.
+//! The legend of the view *Flow*: each symbol with its meaning.
 
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
 use partitura_draw::symbols::{commit_mark, position_mark, striped};

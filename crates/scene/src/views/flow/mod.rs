@@ -1,8 +1,8 @@
 //! The view *Flow*, from left to right: keys, the hash, a lane for each partition, consumers. Retry topics and the
-//! dead-letter topic are further lanes. A rate is a width, and a lag is a length.
+//! dead-letter topic are further lanes. Throughput is drawn as width, and lag as length.
 //!
-//! A `FlowModel` is what the run has at one moment. A `FlowScene` gives all of it a place, and knows the ways of the
-//! records in flight.
+//! A `FlowModel` holds the run's data at one moment. A `FlowScene` lays it out, and knows the paths of the records in
+//! flight.
 
 mod columns;
 mod describe;

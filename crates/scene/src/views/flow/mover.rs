@@ -1,4 +1,4 @@
-//! The parts of the picture that keep their identity while its layout changes.
+//! Identifies the parts of the picture that are animated when the layout changes.
 
 use super::record::BandId;
 use partitura_engine::base::{KeyId, NodeId};
@@ -7,7 +7,7 @@ use partitura_engine::base::{KeyId, NodeId};
 pub(super) enum Mover {
     Source(Option<KeyId>),
     Band(BandId),
-    /// `None` for the lane of all other partitions.
+    /// The lane of a partition; `None` for the lane shared by all other partitions.
     Lane(Option<u16>),
     Consumer(Option<NodeId>),
     Link(u16, NodeId),

@@ -5,34 +5,35 @@ use partitura_draw::{KeyMark, Point, RecordLook, RecordTitle, Rect, Tile, TileId
 use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_run::projections::traffic::{RecordId, RouteKey};
 
-/// A band from a source to a lane.
+/// Identifies a band, which carries records from a source (a key or the producers) to the lane of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct BandId {
-    /// `None` for all keys without a row of their own.
+    /// The source's key; `None` for all keys without a row of their own.
     pub(super) source: Option<KeyId>,
     pub(super) key: RouteKey,
-    /// The lane, if the source has several bands with that key. Otherwise the band stays itself when its lane changes.
+    /// The lane's partition, if the source has several bands with this key. Otherwise `None`, so that the band keeps
+    /// its identity when its lane changes.
     pub(super) lane: Option<Option<u16>>,
 }
 
-/// What a tile stands for.
+/// Identifies the record, or the typed key, that a tile shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum FlowRecordId {
     Record(RecordId),
-    /// A key that a person has typed: its hash, and its partition.
+    /// A key that the user has typed, identified by its hash and its partition.
     Typed(i32, u16),
 }
 
-/// A station on the way of a record.
+/// A stage on a record's path through the picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Station {
-    /// At its key, where it is made.
+    /// The record is at its key on the left, where it is created.
     Source,
-    /// Sent, but not stored yet.
+    /// The record has been sent, but is not in the log yet.
     Producer,
     Lane,
     Consumer(NodeId),
-    /// In the list of the records that were read.
+    /// The record is in the read order list, and this consumer has processed it.
     Listed(NodeId),
     Retry(u8),
     RetryDone(u8),
@@ -45,18 +46,19 @@ pub(super) struct FlowRecord {
     pub(super) mark: KeyMark,
     /// The record's offset, while it is in a lane.
     pub(super) offset: Option<Offset>,
-    /// The record is not of the story, and steps back.
+    /// Whether the record is dimmed because other keys or records are highlighted.
     pub(super) is_quiet: bool,
     pub(super) look: RecordLook,
     pub(super) title: Option<RecordTitle>,
-    /// The share of its wait that is left, and that time in words.
+    /// The fraction of the record's delay or lock that is left, and the timer's label.
     pub(super) timer: Option<(f64, String)>,
     pub(super) key: Option<RouteKey>,
     pub(super) partition: u16,
     pub(super) station: Station,
-    /// An earlier station, and how long ago it has left that, in milliseconds of wall time at this speed.
+    /// The station that the record came from, and how long ago it left, in wall-clock milliseconds at the current
+    /// playback speed.
     pub(super) came: (Station, f64),
-    /// Whether the eye can follow it, so that it moves from station to station.
+    /// Whether the record is animated from station to station. Only records that the eye can follow are.
     pub(super) travels: bool,
 }
 
@@ -73,7 +75,7 @@ impl FlowRecordId {
     pub(super) fn of_tile(self) -> TileId {
         match self {
             Self::Record(id) => tile_id(id, 0),
-            // No record of this view has a second copy.
+            // Real records in this view all have `copy` 0, so this id cannot collide with theirs.
             Self::Typed(hash, partition) => TileId {
                 subject: hash.cast_unsigned(),
                 sequence: partition.into(),
@@ -84,7 +86,7 @@ impl FlowRecordId {
 }
 
 impl Station {
-    /// The station's number among the stops of a tile.
+    /// Encodes the station as a unique number, for use as `Travel::stop`.
     pub(super) fn stop(self) -> usize {
         let (kind, number) = match self {
             Self::Source => (0, 0),
@@ -100,17 +102,18 @@ impl Station {
     }
 }
 
-/// A record at its place.
+/// A record with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct PlacedRecord {
     pub(super) record: FlowRecord,
     pub(super) rect: Rect,
-    /// The record has no place of its own, and vanishes into the bar of a pile.
+    /// Whether the record has no slot of its own, and merges into the bar of a pile.
     pub(super) merges: bool,
 }
 
 impl PlacedRecord {
-    /// A typed key and a named record get more room than that size, if they need it.
+    /// Centres the record's tile on `centre`. A typed key or a named record is made larger than the given size if
+    /// necessary.
     pub(super) fn new(record: &FlowRecord, centre: Point, (width, height): (f64, f64)) -> Self {
         let rect = match &record.title {
             None if record.look == RecordLook::Typed => {

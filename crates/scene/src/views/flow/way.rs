@@ -1,4 +1,4 @@
-//! The way of a record from one station to another, along the bands, the links and the chutes.
+//! The path of a record from one station to another, along the bands, the links and the retry arrows.
 
 use super::layout::{FlowScene, PlacedBand};
 use super::record::{FlowRecord, FlowRecordId, Station};
@@ -9,7 +9,8 @@ use partitura_run::projections::traffic::RouteKey;
 const STEPS: u8 = 14;
 
 impl FlowScene {
-    /// The band of a record. If its key is not known, any band of its subject to its lane.
+    /// Returns the band that carries a record. If no band has its key, falls back to any band from its subject to its
+    /// lane.
     pub(super) fn band_of(&self, subject: Option<KeyId>, key: Option<RouteKey>, partition: u16) -> Option<&PlacedBand> {
         let own = self.lanes.iter().position(|lane| lane.partition == Some(partition));
         let lane = own.or_else(|| self.lanes.iter().position(|lane| lane.partition.is_none()))?;
@@ -25,13 +26,14 @@ impl FlowScene {
             .or_else(|| bands.next())
     }
 
-    /// The points that a tile passes from that stop to its own. Its own place is not among them.
+    /// Returns the waypoints of a tile from the station numbered `from` (see `Station::stop`) to its current one,
+    /// excluding its final position.
     pub(super) fn way_from(&self, from: usize, tile: &Tile) -> Vec<Point> {
         let Some(record) = self.record(tile) else {
             return Vec::new();
         };
         let to = record.station;
-        // No way begins at a consumer.
+        // No path begins at a consumer.
         let starts = [to, Station::Source, Station::Producer, Station::Lane, Station::Dead];
         let mut starts = starts
             .into_iter()

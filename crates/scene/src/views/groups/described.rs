@@ -5,15 +5,15 @@
 use partitura_engine::observe::{GroupPartitionView, GroupView, MemberView};
 use partitura_format::time_down;
 
-/// Stands for a missing value.
+/// The placeholder for a missing value.
 const MISSING: &str = "-";
 
-/// A table of the tool.
+/// A table as `kafka-consumer-groups.sh --describe` prints it.
 #[derive(Debug, Clone, PartialEq, Default)]
+#[allow(missing_docs)] // Plain data.
 pub struct Printed {
     /// The names of the columns.
     pub columns: &'static [&'static str],
-    /// The rows.
     pub rows: Vec<Vec<String>>,
     /// The warning above the table: the group has no members, or is rebalancing.
     pub warning: Option<String>,
@@ -40,7 +40,7 @@ const MEMBERS: [&str; 7] = [
     "ASSIGNMENT",
 ];
 
-/// The command line.
+/// Returns the command line that describes `group`: its members if `members` is set, else its offsets.
 pub fn command(group: &str, members: bool) -> String {
     let members = if members { " --members --verbose" } else { "" };
     format!("kafka-consumer-groups --describe --group {group}{members}")
@@ -72,7 +72,7 @@ pub fn offsets(group: &GroupView, topic: &str) -> Printed {
     }
 }
 
-/// The lag of each partition in time, in the order of [`offsets`].
+/// Returns each partition's lag as a duration, in the row order of [`offsets`].
 pub fn lags(group: &GroupView) -> Vec<String> {
     let lag = |part: &GroupPartitionView| match part.lag {
         0 => MISSING.to_owned(),
@@ -103,7 +103,7 @@ pub fn members(group: &GroupView, topic: &str) -> Printed {
     }
 }
 
-/// `orders:0,1`
+/// Formats a member's assignment, such as `orders:0,1`.
 fn assignment(partitions: &[u16], topic: &str) -> String {
     if partitions.is_empty() {
         return MISSING.to_owned();
@@ -112,13 +112,13 @@ fn assignment(partitions: &[u16], topic: &str) -> String {
     format!("{topic}:{}", partitions.join(","))
 }
 
-/// The member id, its host, and its `client.id`.
+/// Returns a member's id, host and `client.id`.
 fn who(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
     let Some(member) = member else {
         return [MISSING; 3].map(str::to_owned);
     };
     if let Some(client_id) = &member.client_id {
-        // The journal has no addresses.
+        // The journal does not record the addresses of real clients.
         return [&member.id, MISSING, client_id].map(str::to_owned);
     }
     [
@@ -128,7 +128,7 @@ fn who(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
     ]
 }
 
-/// The warning of the tool.
+/// Returns the message that the tool prints if the group is dead, empty or rebalancing.
 fn warning(group: &GroupView) -> Option<String> {
     let (before, after) = match group.state {
         "Dead" => ("Error: Consumer group '", "' does not exist."),
@@ -142,7 +142,7 @@ fn warning(group: &GroupView) -> Option<String> {
 }
 
 impl Printed {
-    /// With spaces between the columns.
+    /// Formats the warning and the table as plain text, with columns padded by spaces.
     pub fn text(&self) -> String {
         let wide = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));

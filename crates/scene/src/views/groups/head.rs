@@ -1,4 +1,4 @@
-//! The metrics at the head of the view.
+//! The metrics above the chart of the view *Groups*, and the assignors that the user can try.
 
 use crate::panel::result::Trial;
 use partitura_engine::base::{Micros, PartitionId};
@@ -11,13 +11,13 @@ use partitura_run::Run;
 /// One metric above the chart.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupMetric {
-    /// For tests.
+    /// The id by which tests find the metric.
     pub id: &'static str,
     /// The caption above the value: `Rebalances`.
     pub name: &'static str,
-    /// Formatted; `–` while it is not known.
+    /// The formatted value; `–` while it is unknown.
     pub value: String,
-    /// More about it.
+    /// A short remark on the value, such as `3 members`.
     pub note: String,
     /// Whether the value is a cost or a warning.
     pub is_bad: bool,
@@ -35,7 +35,8 @@ fn metric(id: &'static str, name: &'static str, value: impl Into<String>, note: 
 
 const UNKNOWN: &str = "–";
 
-/// `places` are the partitions that the consumers of the group have owned.
+/// Returns the metrics above the chart. `places` lists the partitions that the group's consumers have owned, with their
+/// names.
 pub fn metrics(
     group: &GroupView,
     history: Option<&GroupHistory>,
@@ -84,7 +85,8 @@ pub fn metrics(
     all
 }
 
-/// The cost of the rebalances.
+/// Returns the metrics for the cost of rebalancing: the number of rebalances, the time without an owner, and the
+/// members that the last rebalance stopped.
 fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [GroupMetric; 3] {
     let mut going_us = history.rebalancing_us;
     if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
@@ -110,7 +112,8 @@ fn none_or(us: Micros) -> String {
     if us == 0 { "never".to_owned() } else { time_down(us) }
 }
 
-/// With an eager assignor, all members stop; with a cooperative one, hardly any.
+/// Returns the metric for how many members the last rebalance stopped. An eager assignor stops all of them, a
+/// cooperative one hardly any.
 fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
     const NAME: &str = "Last rebalance";
     let Some(last) = history.rebalances().next_back() else {
@@ -131,20 +134,20 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupMetric {
     }
 }
 
-/// An assignor, or the protocol of KIP-848.
+/// A classic assignor, or the protocol of KIP-848, that the user can try on the group.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rival {
     /// The assignor's value in `partition.assignment.strategy`, or `KIP-848`.
     pub name: &'static str,
-    /// What it does.
+    /// A short description of how the assignor rebalances.
     pub about: &'static str,
-    /// Whether the run uses it.
+    /// Whether the run currently uses this assignor.
     pub is_now: bool,
-    /// The settings that play the run with it.
+    /// The settings that replay the run with this assignor.
     pub trial: Trial,
 }
 
-/// Name and description.
+/// The name and description of each assignor that the user can try.
 const ALL: [(&str, &str); 5] = [
     (
         "range",
@@ -195,7 +198,7 @@ pub fn rivals(run: &Run) -> Vec<Rival> {
     ALL.into_iter().map(rival).collect()
 }
 
-/// The first assignor in the list. All members have the same list.
+/// Returns the first assignor in `partition.assignment.strategy`. All members have the same list.
 pub fn assignor_of(run: &Run) -> String {
     let listed = run.value(Setting::PARTITION_ASSIGNMENT_STRATEGY);
     listed.split(',').next().unwrap_or_default().to_owned()

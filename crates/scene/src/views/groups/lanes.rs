@@ -12,15 +12,15 @@ use tiny_sort::stable::sort_by_key;
 /// A horizontal lane of the chart, for one member or one partition.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ChartLane {
-    /// For tests: `c4`, `P2`.
+    /// The id by which tests find the lane, such as `c4` or `P2`.
     pub(crate) id: String,
     /// The number of the member; `None` in the lane of a partition.
     pub(crate) consumer: Option<u8>,
     /// The lane's name on the left: `consumer 4`, `P2`.
     pub(crate) title: String,
-    /// `worker-1`, `working`
+    /// The notes on a member, such as its instance id `worker-1` and its state `working`.
     pub(crate) notes: Vec<String>,
-    /// What is wrong with the member or the partition now. It stands in place of the note `working`.
+    /// The current symptom of the member or partition. It replaces the note `working`.
     pub(crate) mark: Option<SymptomMark>,
     /// The present state of a member.
     pub(crate) does: Option<MemberDoes>,
@@ -30,24 +30,24 @@ pub(crate) struct ChartLane {
     pub(crate) y: f64,
     /// The lane's height, in pixels.
     pub(crate) h: f64,
-    /// The past states of a member.
+    /// The member's states over time, as segments of a strip.
     pub(crate) strip: Vec<Piece>,
-    /// Who owned what, and when. Bars of the same time are below each other.
+    /// The ownership periods. Bars that overlap in time are stacked.
     pub(crate) bars: Vec<Bar>,
-    /// Times without an owner.
+    /// The periods in which the partition had no owner.
     pub(crate) gaps: Vec<Gap>,
 }
 
-/// A state of a member.
+/// A segment of a member's state strip: a period that the member spent in one state.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Piece {
-    /// The piece's left edge, in pixels.
+    /// The segment's left edge, in pixels.
     pub(crate) x: f64,
-    /// The piece's width, in pixels.
+    /// The segment's width, in pixels.
     pub(crate) w: f64,
-    /// Decides its colour: see [`member_state`].
+    /// The member's state, which decides the segment's colour: see [`member_state`].
     pub(crate) does: MemberDoes,
-    /// Duration.
+    /// The duration of the period.
     pub(crate) long_us: Micros,
 }
 
@@ -60,15 +60,15 @@ pub(crate) struct Bar {
     pub(crate) w: f64,
     /// The bar's upper edge, in pixels.
     pub(crate) y: f64,
-    /// The bar's height, in pixels. The more rows a chart has, the lower they are.
+    /// The bar's height, in pixels. The more rows a chart has, the thinner its bars are.
     pub(crate) h: f64,
-    /// Index of its colour.
+    /// The index of the bar's colour.
     pub(crate) ink: u16,
-    /// `None` without space.
+    /// The text on the bar; `None` if it does not fit.
     pub(crate) label: Option<String>,
     /// How the ownership ended, which the symbol at its right end shows.
     pub(crate) end: SpanEnd,
-    /// Number of periods.
+    /// The number of ownership periods merged into the bar.
     pub(crate) count: u32,
     /// Text for the tooltip.
     pub(crate) title: String,
@@ -85,7 +85,7 @@ pub(crate) struct Gap {
     pub(crate) y: f64,
     /// The gap's height, in pixels.
     pub(crate) h: f64,
-    /// The duration; `None` without space.
+    /// The duration as text; `None` if it does not fit.
     pub(crate) label: Option<String>,
     /// Text for the tooltip.
     pub(crate) title: String,
@@ -97,14 +97,14 @@ const BETWEEN: f64 = 8.0;
 pub(crate) const STRIP: f64 = 7.0;
 /// Distance of the bars from the upper edge of a member's lane.
 const ABOVE_BARS: f64 = STRIP + 4.0;
-/// Least height of a lane, for its name.
+/// The minimum height of a lane, so that its name fits.
 const NAME: f64 = 36.0;
 /// Estimated width of a letter.
 const LETTER: f64 = 6.6;
-/// Narrower things are joined with their neighbours.
+/// The width below which bars and state segments are merged with their neighbours.
 const PIXEL: f64 = 1.0;
 
-/// Depends on the number of rows.
+/// Returns the height of a bar in pixels. More rows get thinner bars.
 fn bar_height(rows: usize) -> f64 {
     match rows {
         0..=28 => 14.0,
@@ -117,7 +117,7 @@ fn fits(text: &str, width: f64, height: f64) -> bool {
     height >= 10.0 && text.chars().count() as f64 * LETTER + 8.0 <= width
 }
 
-/// `top` is the upper edge of the first lane.
+/// Lays out a lane for each member. `top` is the upper edge of the first lane.
 pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.rows.len());
     let mut y = top;
@@ -137,7 +137,7 @@ pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         }
         let mut notes = Vec::new();
         notes.extend(person.instance.clone());
-        // The mark of a member that does not work would repeat its state.
+        // For a member that is not working, the symptom would only repeat its state.
         let mark = person.mark.clone().filter(|_| person.does == MemberDoes::Working);
         let is_plain = person.state == member_state(MemberDoes::Working).0;
         notes.extend((mark.is_none() || !is_plain).then(|| person.state.clone()));
@@ -163,7 +163,7 @@ pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     past.people.iter().map(lane).collect()
 }
 
-/// `top` is the upper edge of the first lane.
+/// Lays out a lane for each partition. `top` is the upper edge of the first lane.
 pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.places.len()).max(10.0);
     let mut y = top;
@@ -171,7 +171,8 @@ pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane
         let mut spans: Vec<&OwnershipSpan> = past.spans.iter().filter(|span| span.partition == *partition).collect();
         sort_by_key(&mut spans, |span| span.from_us);
         let mut bars = Vec::new();
-        // Two members own a partition while one of them has not noticed its loss. Then their bars are below each other.
+        // Two members can own a partition at once while one has not noticed that it lost it. Their bars are then
+        // stacked.
         let mut rows: Vec<Vec<&OwnershipSpan>> = Vec::new();
         for span in &spans {
             let free = |row: &&mut Vec<&OwnershipSpan>| row.last().is_none_or(|last| last.until_us <= span.from_us);
@@ -234,7 +235,7 @@ fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
     pieces
 }
 
-/// Bars in one row, which do not overlap.
+/// Appends one row of bars for `spans`, which must not overlap.
 fn row<'s>(
     bars: &mut Vec<Bar>,
     spans: impl Iterator<Item = &'s OwnershipSpan>,
@@ -272,13 +273,14 @@ fn row<'s>(
     }
 }
 
-/// `P3: 2.9 s, generation 4, revoked: given up in a rebalance`.
+/// Returns the tooltip of a bar, such as `P3: 2.9 s, from generation 4, revoked: given up in a rebalance
+/// (onPartitionsRevoked)`.
 fn title(span: &OwnershipSpan, name: &str) -> String {
     let (time, (end, meaning)) = (time_down(span.until_us - span.from_us), ending(span.end));
     format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
 }
 
-/// Times without an owner, from the first owner on.
+/// Returns the periods in which a partition had no owner, after it was first assigned.
 fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<Gap> {
     let mut gaps = Vec::new();
     let mut free_since = None;
@@ -310,7 +312,7 @@ fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -
     gaps
 }
 
-/// How an ownership ended, in a word, and the meaning.
+/// Returns a one-word label for how an ownership period ended, and an explanation.
 pub(crate) fn ending(end: SpanEnd) -> (&'static str, &'static str) {
     match end {
         SpanEnd::Open => ("ongoing", "still the owner"),

@@ -1,4 +1,4 @@
-//! Draws the chart. Each state and each end has its own shape, and not only its own colour.
+//! Draws the chart. Each member state and each way an ownership can end has its own shape, not only its own colour.
 
 use super::chart::{Chart, ROW, RebalanceBand};
 use super::lanes::{Bar, ChartLane, Gap, STRIP, ending};
@@ -11,7 +11,7 @@ use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, text_at}
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_format::counted;
 
-/// A narrower bar has no tooltip.
+/// The minimum width of a bar that gets a tooltip.
 const MIN_WIDTH: f64 = 4.0;
 
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
@@ -110,7 +110,7 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
     }
 }
 
-/// The name of a lane. That of a member opens its menu.
+/// Returns the shapes of a lane's name. Clicking a member's name opens its menu.
 fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
     let (id, symptom) = (format!("groups-lane-{}", lane.id), lane.mark.as_ref());
     let said = [&lane.title]

@@ -21,15 +21,15 @@ use tiny_sort::stable::{sort, sort_by_key};
 pub struct GroupsScene {
     /// The `group.id` of the shown group.
     pub group: String,
-    /// The worst symptom, beside its name.
+    /// The worst symptom, shown beside the group's name.
     pub mark: Option<SymptomMark>,
-    /// Names and states.
+    /// The id and state of each consumer group.
     pub groups: Vec<(String, &'static str)>,
     /// The metrics above the chart, from left to right.
     pub metrics: Vec<GroupMetric>,
-    /// `None` for a group that reads another topic.
+    /// The table of offsets and lag; `None` for a group that reads another topic.
     pub offsets: Option<Printed>,
-    /// The lag in time, for each row of `offsets`.
+    /// The lag as a duration, for each row of `offsets`.
     pub lags: Vec<String>,
     /// The members, as `kafka-consumer-groups.sh` prints them.
     pub members: Printed,
@@ -38,7 +38,7 @@ pub struct GroupsScene {
 }
 
 impl GroupsScene {
-    /// `view` is that of the shown group.
+    /// Builds the content for the group in `view`, which must be the snapshot of the shown group.
     pub fn from_run(run: &Run, view: &ClusterView, symptoms: &Symptoms) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
@@ -101,20 +101,20 @@ fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &G
     }
 }
 
-/// A present or former member.
+/// A current or former member of the consumer group, as the chart shows it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Person {
-    /// The number in its name and in its `NodeId`.
+    /// The consumer's number, as in its name and its `NodeId`.
     pub consumer: u8,
     /// `group.instance.id` of a static member.
     pub instance: Option<String>,
     /// The member's present state.
     pub does: MemberDoes,
-    /// Whether its process was killed, and not closed.
+    /// Whether the member's process was killed rather than closed.
     pub is_crashed: bool,
-    /// The member's state in words, more precise than `does`: `200 ms each`.
+    /// The member's state as text, more precise than `does`: `200 ms each`.
     pub state: String,
-    /// What is wrong with it, or with its partitions.
+    /// The symptom of the member or of its partitions.
     pub mark: Option<SymptomMark>,
 }
 
@@ -123,32 +123,33 @@ pub struct Person {
 pub struct ExplainedRebalance {
     /// The rebalance's times, its generation, and the number of moved partitions.
     pub rebalance: Rebalance,
-    /// What began it, in a few words.
+    /// A short description of what triggered the rebalance.
     pub why: String,
 }
 
-/// Everything that has not ended yet ends now.
+/// The history of a consumer group as the chart shows it: members, partition ownership and rebalances. Periods that are
+/// still open end at `now_us`.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Past {
     /// The virtual time of the picture.
     pub now_us: Micros,
-    /// How far back the chart goes. Most of what is older is left out.
+    /// The time window of the chart. Most older history is left out.
     pub window: ChartWindow,
-    /// Whether generations are epochs (KIP-848).
+    /// Whether the group uses the KIP-848 protocol, in which generations are epochs.
     pub is_modern: bool,
-    /// By number.
+    /// The members, sorted by consumer number.
     pub people: Vec<Person>,
     /// All partitions that have had an owner, ascending, with their names.
     pub places: Vec<(PartitionId, String)>,
-    /// What is wrong with them now.
+    /// The current symptom of each partition that has one.
     pub marks: ShortMap<PartitionId, SymptomMark>,
-    /// Which member has owned which partition, ascending.
+    /// The sorted (consumer number, partition) pairs for which the member has ever owned the partition.
     pub rows: Vec<(u8, PartitionId)>,
-    /// In the order of their ends.
+    /// The ownership periods, ordered by their end.
     pub spans: Vec<OwnershipSpan>,
-    /// The states of each member in order, including times without a process.
+    /// The periods that each member spent in each state, in order, including times without a process.
     pub spells: Vec<Spell>,
-    /// The oldest first.
+    /// The rebalances in the window, oldest first.
     pub rebalances: Vec<ExplainedRebalance>,
 }
 
@@ -192,7 +193,7 @@ impl Past {
         past
     }
 
-    /// `called` is the name of a partition.
+    /// Builds the chart's data from a group's history. `called` returns the display name of a partition.
     pub fn from_history(
         history: &GroupHistory,
         reasons: &Reasons,
@@ -215,7 +216,8 @@ impl Past {
             };
             spans.push(OwnershipSpan { until_us, ..*span });
         }
-        // The last period before the window says since when a partition has no owner.
+        // Keep a partition's last period even if it ended before the window: it tells since when the partition has had
+        // no owner.
         let spans = spans.iter().enumerate().filter(|(place, span)| {
             let is_last = || spans[place + 1..].iter().all(|later| later.partition != span.partition);
             span.until_us >= from_us || is_last()
@@ -245,7 +247,8 @@ impl Past {
 }
 
 impl Past {
-    /// A member keeps its partitions while no broker runs, but it can only wait. `outages` are ascending.
+    /// Marks working members as waiting during `outages`, which must be sorted. While no broker runs, a member keeps
+    /// its partitions but can only wait.
     pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
         let mut spells = Vec::with_capacity(self.spells.len());
         for mut spell in std::mem::take(&mut self.spells) {
@@ -282,7 +285,7 @@ impl Past {
         }
     }
 
-    /// Drops the members whose process has ended and that have left nothing visible.
+    /// Drops the members whose process has ended and that have nothing to show in the window.
     pub fn forget_the_gone(&mut self) {
         let (from_us, _) = self.window.at(self.now_us);
         let Self {
@@ -301,14 +304,14 @@ impl Past {
     }
 }
 
-/// Keeps `all` sorted and without duplicates.
+/// Inserts `new`, keeping `all` sorted and free of duplicates.
 fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
     if let Err(place) = all.binary_search(&new) {
         all.insert(place, new);
     }
 }
 
-/// The states of the members from then on, including times without a process.
+/// Returns the members' state periods from the time `from` on, including times without a process.
 fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<Spell> {
     let mut ended: [Option<Micros>; 256] = [None; 256];
     let mut spells = Vec::new();

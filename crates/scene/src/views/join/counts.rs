@@ -1,4 +1,4 @@
-//! The lines of a count. Each is a bar, within the outline of the key's total in all tasks.
+//! Draws the counts of each task. A key's count is a bar inside the outline of its total over all tasks.
 
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
@@ -12,7 +12,7 @@ use partitura_format::{compact_down, grouped};
 /// The scale of all bars.
 #[derive(Clone, Copy)]
 pub(super) struct Bars {
-    /// The count that fills a line. It doubles, so that the scale seldom changes.
+    /// The count that fills a line. It is a power of two, so that the scale seldom changes.
     longest: u64,
 }
 
@@ -24,7 +24,7 @@ impl Bars {
         }
     }
 
-    /// The part of a line between these counts.
+    /// Returns the part of `line` that spans the counts from `from` to `to`.
     pub(super) fn part(self, line: Rect, from: u64, to: u64) -> Rect {
         let unit = 0.56 * line.w / self.longest as f64;
         let x = line.x + 0.24 * line.w + from as f64 * unit;
@@ -37,7 +37,8 @@ fn counts<'t, 'j>(tasks: &'t [Task<'j>]) -> impl Iterator<Item = &'t PlacedLine<
     lines.filter(|placed| placed.kind == LineKind::Count && placed.line.count > 0)
 }
 
-/// The total of a key in all tasks, as far as the picture has it.
+/// Returns a key's total over all tasks: the sum of the drawn counts, or the application's own total if some are not
+/// drawn.
 fn total(app: Focus, tasks: &[Task], key: KeyId) -> u64 {
     let drawn = tasks.iter().filter_map(|task| task.line(LineKind::Count, key));
     let (lines, sum) = drawn.fold((0, 0), |(lines, sum), placed| (lines + 1, sum + placed.line.count));
@@ -118,7 +119,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
     shapes
 }
 
-/// Connects the parts of one count.
+/// Returns a bracket that connects the parts of a count that is split across tasks.
 fn bracket(parts: &[Rect], width: f64) -> Shape {
     let (mut path, right) = (PathData::default(), parts.first().map_or(0.0, Rect::right));
     let x = right + 0.7 * (width - right);

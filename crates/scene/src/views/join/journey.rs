@@ -1,4 +1,4 @@
-//! Where the last records have been, and when the picture shows each of them there.
+//! The stops that the latest records have passed, and when the picture shows each record at each stop.
 
 use super::topology::{TopicRole, Topology};
 use crate::drawing::Sheet;
@@ -8,52 +8,54 @@ use partitura_run::projections::streams::StreamOutcome;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
-/// The wall time from one stop to the next, in microseconds.
+/// The wall-clock time that a record takes from one stop to the next, in microseconds.
 const LEG_US: f64 = 850_000.0;
-/// The share of that time in which a record moves. So its sprite is at a stop before the result is drawn.
+/// The fraction of `LEG_US` during which a record moves, so that its sprite reaches a stop before the result is drawn.
 const MOVING: f64 = 0.78;
-/// With more records in a second of wall time, they are at their places at once.
+/// The highest rate, in records per wall-clock second, at which records are animated. Above it, they appear at their
+/// stops at once.
 const MAX_PER_S: f64 = 12.0;
-/// The last offsets of each partition that are read from its log.
+/// How many of each partition's latest records are read from its log.
 const TAIL: u64 = 16;
-/// The partitions of a topic whose logs are read. No picture has room for more.
+/// The maximum number of a topic's partitions whose logs are read. No picture has space for more.
 pub(super) const MAX_PARTITIONS: u16 = 8;
 
-/// A place on the way of a record.
+/// A stop on a record's path through the view *Join*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stop {
-    /// The producers of that topic.
+    /// The producers of the topic with this role.
     Source(TopicRole),
-    /// The partition with that number.
+    /// A partition of the topic with this role.
     Lane(TopicRole, u16),
     Repartition,
-    /// The task of that partition number.
+    /// The task for this partition number.
     Task(u16),
 }
 
-/// One record, of the stream or of the table.
+/// The path of one record, of the stream or of the table, through the picture.
 #[derive(Debug, Clone)]
 pub(super) struct Journey {
     pub(super) id: RecordId,
     pub(super) is_row: bool,
     pub(super) value: Option<ValueId>,
-    /// What its task did with it; `None` before that.
+    /// The result of processing the record; `None` until its task has processed it.
     pub(super) outcome: Option<StreamOutcome>,
-    /// The stops that it has reached in the run, each with the moment at which the picture has it there.
+    /// The stops that the record has reached in the run, each with the time at which the picture shows it there.
     stops: Vec<(Stop, Micros)>,
 }
 
-/// The last records of all topics of the scene.
+/// The paths of the latest records of all topics in the picture.
 pub(super) struct Journeys {
     pub(super) all: Vec<Journey>,
     now: Micros,
     /// The virtual time from one stop to the next.
     leg_us: Micros,
-    /// For how long an edge stays live after a record.
+    /// How long an edge is drawn as active after a record has passed.
     afterglow_us: Micros,
 }
 
-/// What is known of a record: when the run had it at the origin, the repartition, the last topic, and the task.
+/// The observations of one record: when it was at the origin topic, the repartition, the last topic and the task in the
+/// run.
 #[derive(Default)]
 struct Sightings {
     stages: [Option<(Stop, Micros)>; 4],
@@ -61,7 +63,7 @@ struct Sightings {
     outcome: Option<StreamOutcome>,
 }
 
-/// By whether the record is a row, and its id.
+/// The observations of each record, keyed by whether it is a table row and by its id.
 type Seen = ShortMap<(bool, RecordId), Sightings>;
 
 impl Journeys {
@@ -104,13 +106,13 @@ impl Journeys {
         }
     }
 
-    /// When the picture had the record at that stop; `None` if it has not got there.
+    /// Returns when the record arrived at `stop` in the picture, or `None` if it has not arrived yet.
     pub(super) fn arrival(&self, journey: &Journey, stop: Stop) -> Option<Micros> {
         let found = journey.stops.iter().find(|(own, _)| *own == stop);
         found.map(|(_, at_us)| *at_us).filter(|at_us| *at_us <= self.now)
     }
 
-    /// The legs that the record has begun, each with its progress from 0 to 1.
+    /// Returns the moves from stop to stop that the record has begun, each with its progress from 0 to 1.
     pub(super) fn legs(&self, journey: &Journey) -> Vec<(Stop, Stop, f64)> {
         let begun = journey
             .stops
@@ -123,17 +125,17 @@ impl Journeys {
         begun.map(leg).collect()
     }
 
-    /// Whether records take time from one stop to the next.
+    /// Whether records are animated between stops, rather than appearing there at once.
     pub(super) fn has_legs(&self) -> bool {
         self.leg_us > 0
     }
 
-    /// Whether the picture has the record at the last stop that it has reached in the run.
+    /// Whether the animation has caught up with the last stop that the record has reached in the run.
     pub(super) fn is_at_rest(&self, journey: &Journey) -> bool {
         journey.stops.last().is_none_or(|(_, at_us)| *at_us <= self.now)
     }
 
-    /// How many records are between two stops, or have just been there.
+    /// Counts, for each pair of stops, the records that are moving between them or have just done so.
     pub(super) fn traffic(&self) -> ShortMap<(Stop, Stop), u32> {
         let mut traffic = ShortMap::new();
         let recent = self.now.saturating_sub(self.afterglow_us)..=self.now + self.leg_us;
@@ -144,7 +146,8 @@ impl Journeys {
         traffic
     }
 
-    /// The records that the task has processed, in the order of their arrival, and whether the picture has them there.
+    /// Returns the records that a task has processed, in order of arrival, each with whether it has arrived in the
+    /// picture.
     pub(super) fn of_task(&self, task: u16) -> Vec<(&Journey, bool)> {
         let mut own: Vec<(Micros, &Journey)> = Vec::new();
         for journey in &self.all {
@@ -158,7 +161,8 @@ impl Journeys {
 }
 
 impl Sightings {
-    /// Each leg begins when the run has the record at its end, but not before the last leg is over.
+    /// Returns when the picture shows the record at each stop. A move begins when the record reaches the stop in the
+    /// run, but not before the previous move has ended.
     fn shown(&self, leg_us: Micros, has_repartition: bool) -> Vec<(Stop, Micros)> {
         let mut stops: Vec<(Stop, Micros)> = Vec::new();
         for (stop, at_us) in self.stages.into_iter().flatten() {

@@ -1,31 +1,31 @@
-//! The columns of the scene, and the place of each stop.
+//! The columns of the view *Join*, and the bounds of each stop on a record's path.
 
 use super::journey::{MAX_PARTITIONS, Stop};
 use super::topology::{TopicRole, Topology, partitions};
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Point, Rect, around};
 
-/// The least and the most height for a task.
+/// The minimum and maximum height for a task.
 const BAND: (f64, f64) = (66.0, 250.0);
 
-/// The picture has room for this many partitions, even if it must grow.
+/// The number of partitions that the picture always has space for, even if it must grow.
 const MIN_PARTITIONS: u16 = 3;
 
-/// Left edge and width.
+/// The left edge and the width of a column.
 type Column = (f64, f64);
 
 /// The positions of the topics and the tasks in the view *Join*.
 pub(super) struct Layout {
-    /// All but the headings.
+    /// The bounds of the picture without the headings.
     pub(super) body: Rect,
     /// Each topic with the number of its lanes that are drawn.
     topics: Vec<(TopicRole, Column, u16)>,
     card: Column,
     /// The number of tasks that are drawn.
     pub(super) tasks: u16,
-    /// The middle of the repartition, and its side.
+    /// The centre x and the side length of the repartition symbol.
     repartition: (f64, f64),
-    /// The side of a record in a lane.
+    /// The side length of a record's tile in a lane.
     pub(super) tile: f64,
 }
 
@@ -44,7 +44,7 @@ impl Layout {
         let height = room.min(f64::from(tasks.max(2)) * BAND.1);
         let body = Rect::new(5.0, top + (room - height) / 2.0, sheet.size.0 - 10.0, height);
 
-        // The shares of the width, for the fan of a producer, a topic, a repartition, a link and the tasks.
+        // The relative widths of a producer's fan-out, a topic, a repartition, a link and the tasks.
         let [fan, lane, cross, link, card] = if sheet.is_narrow() {
             [0.3, 1.1, 1.5, 0.5, 4.1]
         } else {
@@ -88,12 +88,12 @@ impl Layout {
         found.map(|(_, column, lanes)| (*column, *lanes))
     }
 
-    /// The number of lanes that are drawn of that topic.
+    /// The number of lanes drawn for the topic with this role.
     pub(super) fn lanes(&self, role: TopicRole) -> u16 {
         self.topic(role).map_or(0, |(_, lanes)| lanes)
     }
 
-    /// One of that many equal parts of the height.
+    /// Divides a column into `count` rows of equal height, and returns row `index`.
     fn band(&self, (x, width): Column, index: u16, count: u16) -> Rect {
         let height = self.body.h / f64::from(count);
         Rect::new(x, self.body.y + f64::from(index) * height, width, height)
@@ -105,7 +105,8 @@ impl Layout {
         Some(lanes.reduce(|all, lane| all.union(&lane))?.inset(-4.0))
     }
 
-    /// The place of a stop; `None` if it is not drawn. A lane that the application reads is level with its task.
+    /// Returns the bounds of a stop, or `None` if it is not drawn. A lane that the application reads is level with its
+    /// task.
     pub(super) fn place(&self, stop: Stop) -> Option<Rect> {
         match stop {
             Stop::Source(role) => {
@@ -137,7 +138,7 @@ impl Layout {
         }
     }
 
-    /// The edge from one stop to the next.
+    /// Returns the edge from one stop to the next, or `None` if either is not drawn.
     pub(super) fn course(&self, from: Stop, to: Stop) -> Option<Course> {
         let (start, end) = (self.place(from)?, self.place(to)?);
         let (from_x, to_x) = if start.x < end.x {
@@ -151,7 +152,7 @@ impl Layout {
         ))
     }
 
-    /// The places for records in a lane, in the order of their offsets. A row is wider than a record of the stream.
+    /// Returns the slots for records in a lane, in offset order. A table row is wider than a stream record.
     pub(super) fn slots(&self, role: TopicRole, index: u16) -> Vec<Rect> {
         let Some(lane) = self.place(Stop::Lane(role, index)) else {
             return Vec::new();

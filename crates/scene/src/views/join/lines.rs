@@ -1,27 +1,27 @@
-//! What a task shows: a line for each key.
+//! The lines on a task's card, one for each key.
 
 use super::journey::Journey;
 use partitura_engine::apps::consumer_app::Store;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_run::projections::streams::StreamOutcome;
 
-/// What a line is about.
+/// The kind of a line on a task's card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum LineKind {
-    /// A row of the table, with the last record that has found it.
+    /// A row of the table, with the last stream record that was joined with it.
     Row,
     /// The count of a key.
     Count,
-    /// The last record of a key that has found no row.
+    /// The last stream record of a key that found no row in the table.
     Miss,
     /// The last record of a subject that was dropped, because it has no key or no value.
     Dropped,
 }
 
-/// A line, as far as the picture has its records.
+/// A line on a task's card. It reflects only the records that have arrived in the picture.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Line<'j> {
-    /// The size of the count. For a row it is 1, or 0 while the row is on its way.
+    /// The key's count. For a table row it is 1, or 0 while the row is still moving to the task.
     pub(super) count: u64,
     /// The last record of the stream that has arrived.
     pub(super) record: Option<&'j Journey>,
@@ -29,10 +29,10 @@ pub(super) struct Line<'j> {
     pub(super) row: Option<&'j Journey>,
 }
 
-/// The lines of a task, in their order.
+/// The lines of a task, sorted by kind and key.
 pub(super) type Lines<'j> = ShortMap<(LineKind, KeyId), Line<'j>>;
 
-/// The line that a processed record goes to.
+/// Returns the kind of line that a record goes to, or `None` if it has not been processed yet.
 pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
     Some(match journey.outcome? {
         StreamOutcome::Late | StreamOutcome::Incomplete => LineKind::Dropped,
@@ -42,8 +42,9 @@ pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
     })
 }
 
-/// `state` is the kind of the store's entries. `processed` has the last records of the task, the oldest first, each
-/// with whether it has arrived in the picture. The store has the others already, so they are taken out.
+/// Builds a task's lines from its state store, whose entries are of the kind `state`. `processed` lists the task's
+/// latest records, oldest first, each with whether it has arrived in the picture. Those that have not are already in
+/// the store, so they are subtracted.
 pub(super) fn lines<'j>(store: Option<&Store>, state: LineKind, processed: &[(&'j Journey, bool)]) -> Lines<'j> {
     let mut lines = Lines::new();
     for ((_, key), count) in store.into_iter().flat_map(|store| &store.counts) {
@@ -60,7 +61,7 @@ pub(super) fn lines<'j>(store: Option<&Store>, state: LineKind, processed: &[(&'
             }
             continue;
         }
-        // A join by hand also finds the rows of the other tasks of its consumer.
+        // A hand-written join also finds the rows of its consumer's other tasks.
         let line = lines.or_default((kind, key));
         if has_arrived {
             line.record = Some(journey);

@@ -1,10 +1,11 @@
-//! The scene *Join*: which consumer has the state of a key, and which one gets its records.
+//! The view *Join*: which consumer has the state of a key, and which one gets its records.
 //!
-//! The records of the stream come from the left, perhaps through a repartition. The rows of the table come from the
-//! right. In the middle, each partition number has a task. There a record snaps onto its row, or has a hole in its
-//! place. Without a table the tasks count, and a count in several tasks is a bar in several parts.
+//! The records of the stream come from the left, possibly through a repartition. The rows of the table come from the
+//! right. In the middle is a task for each partition number, where a record snaps onto its row, or shows a hole if the
+//! row is missing. Without a table the tasks count, and a count that is split across tasks is a bar in several parts.
 //!
-//! **Invariant:** a record is shown later than the run has it, so that the eye can follow, and never earlier.
+//! **Invariant:** the picture shows a record later than it happens in the run, so that the eye can follow it, and never
+//! earlier.
 
 mod counts;
 mod journey;
@@ -24,14 +25,14 @@ use layout::Layout;
 use partitura_engine::sim::World;
 use topology::Topology;
 
-/// All that the parts of the scene are drawn from.
+/// The data from which the view *Join* is drawn.
 struct Scene<'w> {
     topology: Topology<'w>,
     layout: Layout,
     journeys: Journeys,
 }
 
-/// Whether the run joins, or counts without windows.
+/// Whether the run has an application that joins, or that counts without windows.
 pub(crate) fn applies(world: &World) -> bool {
     world.setup().groups.iter().any(topology::has_state_by_key)
 }

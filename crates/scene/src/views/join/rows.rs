@@ -1,4 +1,4 @@
-//! The lines of a join. A record and its row are two pieces of a puzzle.
+//! Draws the lines of a join. A record and its table row are drawn as two jigsaw pieces.
 
 use super::journey::Journey;
 use super::lines::LineKind;
@@ -9,9 +9,9 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, symbols, text_at
 use partitura_engine::base::KeyId;
 use partitura_lesson::IntendedSymptom;
 
-/// The places within a line, from left to right.
+/// The bounds of the parts of a join's line, from left to right.
 pub(super) struct Pieces {
-    /// For a tick or a cross.
+    /// The bounds of the tick or cross.
     symbol: Rect,
     pub(super) record: Rect,
     pub(super) row: Rect,
@@ -34,14 +34,14 @@ impl Pieces {
         }
     }
 
-    /// The knob of the record, which fits into a notch of the row.
+    /// The centre and radius of the record's jigsaw knob, which fits into a notch of the row.
     fn knob(&self) -> (Point, f64) {
         let radius = (0.24 * self.row.h).min(0.08 * self.row.w);
         (Point::new(self.row.x + 0.7 * radius, self.row.centre().y), radius)
     }
 }
 
-/// A record as its tile reads: `Anna: Bern`.
+/// Returns the label on a record's tile, such as `Anna: Bern`.
 pub(super) fn reading(sheet: &Sheet, key: KeyId, journey: Option<&Journey>) -> String {
     let key = sheet.shown.palette.text(key);
     match journey.and_then(|journey| journey.value) {
@@ -72,7 +72,7 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
     sheet.layer("gaps", shapes);
 }
 
-/// All but the record itself, which is a traveller.
+/// Returns the shapes of a line, except the record itself, which is drawn with the moving records.
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let (pieces, line) = (Pieces::new(placed.rect), &placed.line);
     let (row, (knob, radius)) = (pieces.row, pieces.knob());
@@ -129,7 +129,7 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
     sheet.thing(id, placed.rect, words, Click::NOTHING);
 }
 
-/// A line from the hole to the row that belongs there.
+/// Returns a dashed line from the hole of an unjoined record to the matching row in another task.
 fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
     let fault = sheet.shown.ink_of(IntendedSymptom::Dropped);
     let (hole, row) = (Pieces::new(miss.rect).row, Pieces::new(row.rect).row.inset(-2.5));

@@ -15,10 +15,10 @@ use partitura_engine::sim::Focus;
 use partitura_format::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
-/// The least and the most height of a line.
+/// The minimum and maximum height of a line.
 const LINE: (f64, f64) = (17.0, 54.0);
 
-/// A line at its place.
+/// A line on a task's card, with its position on screen.
 pub(super) struct PlacedLine<'j> {
     pub(super) kind: LineKind,
     pub(super) key: KeyId,
@@ -26,15 +26,15 @@ pub(super) struct PlacedLine<'j> {
     pub(super) rect: Rect,
 }
 
-/// The work on one partition number.
+/// A stream task, which processes the partitions with one number, as laid out in the picture.
 pub(super) struct Task<'j> {
     pub(super) index: u16,
     pub(super) rect: Rect,
-    /// The number of its consumer.
+    /// The number of the consumer that runs the task.
     consumer: Option<u8>,
-    /// The number of keys in its store.
+    /// The number of keys in the task's state store.
     keys: usize,
-    /// The lines that fit.
+    /// The lines that fit on the task's card.
     pub(super) lines: Vec<PlacedLine<'j>>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
     let task = |index: u16| {
         let (rect, owner) = (scene.layout.place(Stop::Task(index))?, owner(scene.topology.app, index));
         let store = owner.and_then(|(_, app)| app.stores().iter().find(|store| store.partition.index == index));
-        // What a consumer knew is gone with it.
+        // A task without a consumer shows no records, because its state was lost with the consumer.
         let processed = owner.map_or_else(Vec::new, |_| scene.journeys.of_task(index));
         let mut own: Vec<_> = lines(store, state, &processed).into_iter().collect();
 

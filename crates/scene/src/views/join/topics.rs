@@ -14,7 +14,8 @@ use partitura_format::counted;
 use tiny_sort::stable::sort_by_key;
 
 impl Scene<'_> {
-    /// The records that a lane shows, each with its place: the last ones, and those of the story.
+    /// Returns the records that a partition's lane shows, each with its slot. Highlighted records have priority, then
+    /// the newest.
     pub(super) fn in_lane(&self, sheet: &Sheet, role: TopicRole, index: u16) -> Vec<(&Journey, Rect)> {
         let (slots, stop) = (self.layout.slots(role, index), Stop::Lane(role, index));
         let arrived = |journey| Some((self.journeys.arrival(journey, stop)?, journey));
@@ -28,7 +29,7 @@ impl Scene<'_> {
     }
 }
 
-/// Whether it is a record of the stream that the step points at, or that a person follows.
+/// Whether the record is a stream record that the lesson's step points at or that the user follows.
 pub(super) fn is_named(sheet: &Sheet, journey: &Journey) -> bool {
     !journey.is_row && sheet.named.iter().any(|(id, _)| *id == journey.id)
 }
@@ -119,7 +120,8 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     sheet.part(name, frame, words, Click::to(Destination::flow(topic)));
 }
 
-/// The name above a column, with a second line if there is room. `column` is its middle and its width.
+/// Draws the name above a column, with `detail` as a second line if it fits. `column` is the column's centre x and its
+/// width.
 pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &str, detail: &str) -> Vec<Shape> {
     let (font, bottom) = (sheet.font, scene.layout.body.y - 9.0);
     let line = |y: f64, text: &str, is_name: bool| {

@@ -1,28 +1,29 @@
-//! The application of the scene, with the topics and the repartition in front of it.
+//! The topology of the shown stream application: its topics, and the repartition step in front of it.
 
 use partitura_engine::apps::application::Operation;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::Focus;
 
-/// What a topic is for the application.
+/// The role of a topic in the application's topology.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum TopicRole {
-    /// The repartition reads it.
+    /// The topic that the repartition step reads.
     Origin,
-    /// The application reads it as a stream.
+    /// The topic that the application reads as a stream.
     Input,
-    /// The application reads it as a table.
+    /// The topic that the application reads as a table.
     Table,
 }
 
 /// An application that joins or counts.
 #[derive(Clone, Copy)]
 pub(super) struct Topology<'w> {
-    /// The application, on the topic of its stream.
+    /// The application's group, focused on the topic that it reads as a stream.
     pub(super) app: Focus<'w>,
-    /// The application, on the topic of its table. `None` if it counts.
+    /// The application's group, focused on the topic that it reads as a table. `None` if the application counts instead
+    /// of joining.
     pub(super) table: Option<Focus<'w>>,
-    /// The application that writes the stream again, on the topic that it reads.
+    /// The application that repartitions the stream, if any, focused on its own input topic.
     pub(super) repartition: Option<Focus<'w>>,
 }
 
@@ -32,7 +33,8 @@ pub(super) fn has_state_by_key(group: &GroupSetup) -> bool {
 }
 
 impl<'w> Topology<'w> {
-    /// The topology of the shown group, or of the group that it writes for, or else the first one of the run.
+    /// Finds an application with state by key. Tries the shown group, then the readers of its output, then all groups
+    /// of the run.
     pub(super) fn find(shown: Focus<'w>) -> Option<Self> {
         let all = || shown.world().topics().flat_map(Focus::groups);
         let readers = all().filter(|reader| shown.group().application.has_output_to(&reader.topic().name));

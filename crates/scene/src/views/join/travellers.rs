@@ -1,4 +1,4 @@
-//! The records on their way, those that rest in a task, and the trails of the story.
+//! Draws the records in flight, the records held by a task, and the trails of the highlighted keys.
 
 use super::Scene;
 use super::counts::Bars;
@@ -12,7 +12,7 @@ use crate::palette::tile_id;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, point_along};
 use std::collections::BTreeMap;
 
-/// The most records that are on their way at once, besides those of the story.
+/// The maximum number of records drawn in flight at once, not counting highlighted records.
 const MAX: usize = 40;
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
@@ -43,14 +43,14 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             None => (end, end.centre()),
         };
         let tile = tile(sheet, journey, within(rect, (sheet.size.0, scene.layout.body.bottom())));
-        // One that never travels, because there are too many, has no way.
+        // When there are too many records to animate, a record gets no route.
         sheet.record(tile.along(scene.journeys.has_legs().then_some(origin)));
     }
 }
 
 fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
     let subject = journey.id.0;
-    // A row can have the id of a record of the stream, which the story means.
+    // A table row can have the same id as a stream record. A highlight always means the stream record.
     let tile = if journey.is_row {
         Tile::new(tile_id(journey.id, 1), sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
     } else {
@@ -67,7 +67,7 @@ fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
     Rect { x, y, ..rect }
 }
 
-/// The place of a record at one of its stops; `None` if the stop is not drawn.
+/// Returns the bounds of a record at one of its stops, or `None` if the stop is not drawn.
 fn place_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Journey, stop: Stop) -> Option<Rect> {
     let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
     match stop {
@@ -95,7 +95,8 @@ fn place_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Jour
     }
 }
 
-/// The edges that the records of the story's keys have taken, in their colours. So their ways stay in view.
+/// Draws the edges that records of the highlighted keys have taken, in the keys' colours, so that their routes stay
+/// visible.
 pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let mut taken = BTreeMap::new();
     let story = sheet.shown.palette.story();

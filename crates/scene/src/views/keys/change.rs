@@ -1,4 +1,4 @@
-//! Another number of partitions: which keys move, and what that breaks.
+//! The effect of changing the partition count: which keys move, and what that breaks.
 
 use super::words::part;
 use partitura_draw::KeyMark;
@@ -14,20 +14,20 @@ pub struct MoveRow {
     pub text: String,
     /// The key's share of the load, formatted in percent.
     pub share: String,
-    /// From and to.
+    /// The key's partition before and after the change.
     pub way: (u32, u32),
 }
 
 /// The effect of another number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct PartitionCountChange {
-    /// `3 of 12 keys`
+    /// How many keys move, as text: `3 of 12 keys`.
     pub keys: String,
     /// The share of all keys that move, formatted in percent.
     pub keys_part: String,
     /// The share of the load that moves, formatted in percent.
     pub load_part: String,
-    /// The heaviest of them.
+    /// The heaviest of the keys that move.
     pub rows: Vec<MoveRow>,
     /// Number of keys that move and are not in `rows`.
     pub more: u64,
@@ -40,7 +40,8 @@ pub struct PartitionCountChange {
 const LISTED: usize = 8;
 const LOOKED_AT: usize = 400;
 
-/// What happens to the keys when a topic with `from` partitions gets `to`.
+/// Works out which keys move when a topic goes from `from` to `to` partitions. `tile` returns the mark of a key, given
+/// its index and its rank.
 pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> KeyMark) -> PartitionCountChange {
     let moved = moved(keys, from, to);
     let all = keys.len() as u64;
@@ -99,7 +100,8 @@ fn breaks(moved: u64, from: u32, to: u32) -> String {
         .to_owned()
 }
 
-/// The partition of a key before and after; `None` if the partitioner treats the key as no key.
+/// Returns the partition of a key with `from` and with `to` partitions, or `None` if the partitioner treats the record
+/// as keyless.
 pub fn way(key: &[u8], partitioner: ClientHash, from: u32, to: u32) -> Option<(u32, u32)> {
     partitioner.partition(key, from).zip(partitioner.partition(key, to))
 }

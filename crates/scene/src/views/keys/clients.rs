@@ -1,19 +1,19 @@
-//! The partition of a key in every client, and whether two services would separate its records.
+//! The partition that each client library chooses for a key, and whether two services would split the key's records.
 
 use partitura_format::{grouped, percent_exact};
 use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
 use tiny_sort::stable::sort_by_key;
 
-/// Clients that choose the same partition.
+/// A table row with the clients that choose the same partition for a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlaceRow {
-    /// `P3`, or `any`.
+    /// The partition as text: `P3`, or `any` if the key does not decide it.
     pub place: String,
     /// Whether the Java client chooses this partition.
     pub is_javas: bool,
-    /// The first ones by name.
+    /// The names of the first few clients, as one line.
     pub who: String,
-    /// All of them that match the search.
+    /// The clients that choose this partition and match the search.
     pub clients: Vec<ClientRow>,
 }
 
@@ -28,11 +28,12 @@ pub struct ClientRow {
     pub setting: &'static str,
     /// Whether the library behaves like this without any setting.
     pub is_default: bool,
-    /// How it chooses the partition.
+    /// A description of how the client chooses the partition.
     pub how: String,
 }
 
-/// Java's partition is first. With `wanted`, only clients with this text in name, language, setting or hash.
+/// Returns a row for each partition that some client chooses for `key`, Java's first. Keeps only clients whose name,
+/// language, setting or hash contains `wanted`.
 pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<PlaceRow> {
     let wanted = wanted.trim().to_ascii_lowercase();
     let row = |place: ClientPlacement| {
@@ -76,10 +77,10 @@ fn named(partition: Option<u32>) -> String {
     partition.map_or("any".to_owned(), |partition| format!("P{partition}"))
 }
 
-/// Most clients that are named in a line.
+/// The maximum number of clients named in one line.
 const NAMED: usize = 3;
 
-/// The Rust crate is called `kafka`, which is unclear without its language.
+/// Returns the client's display name. The Rust crate is called just `kafka`, so its language is added.
 fn name(client: Client) -> String {
     let name = told_apart(client);
     if name == "kafka" {
@@ -88,7 +89,7 @@ fn name(client: Client) -> String {
     name
 }
 
-/// The first clients with this behaviour by default, or else the first of all.
+/// Names the first few of `clients` that use their default settings. If none does, names the first few of all.
 fn who(clients: &[Client]) -> String {
     let defaults = clients.iter().filter(|client| client.is_default());
     let mut names: Vec<String> = defaults.map(|client| name(*client)).collect();
@@ -105,10 +106,11 @@ fn who(clients: &[Client]) -> String {
     text
 }
 
-/// Most other partitions in a sentence.
+/// The maximum number of partitions, besides Java's, that the verdict names.
 const PLACES: usize = 3;
 
-/// The consequence for two services that write the same key. `true` for a warning.
+/// Explains what happens if services with different clients write the same key. The flag is `true` if the text is a
+/// warning.
 pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     if partitions < 2 {
         return (false, "With one partition, all clients agree.".to_owned());
@@ -120,7 +122,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
             java = place.partition;
             continue;
         }
-        // Clients that ignore all keys separate every key, which is another problem.
+        // Clients that ignore keys scatter the records of every key, which is a different problem.
         place
             .clients
             .retain(|client| client.is_default() && client.partitioner().by_key.hash().is_some());
@@ -133,7 +135,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
                     number of partitions, can separate them.";
         return (false, text.to_owned());
     }
-    // The partition of most clients comes first.
+    // The partition that most clients choose comes first.
     sort_by_key(&mut others, |place| usize::MAX - place.clients.len());
     others.truncate(PLACES);
     let other = |place: &ClientPlacement| {
@@ -160,10 +162,11 @@ fn with(clients: &[Client]) -> String {
     who(clients)
 }
 
-/// With more keys, the comparison would be slow.
+/// The maximum number of keys for which partitioners are compared. More would be slow.
 const MAX_COMPARED: usize = 20_000;
 
-/// How much of a load Java and the default of librdkafka put on different partitions.
+/// Describes how much of the load Java and librdkafka's default put on different partitions. Returns `None` with no
+/// keys, too many keys, or fewer than two partitions.
 pub fn apart(keys: &Keys, partitions: u32) -> Option<String> {
     if keys.is_empty() || keys.len() > MAX_COMPARED || partitions < 2 {
         return None;

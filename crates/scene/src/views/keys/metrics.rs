@@ -9,17 +9,17 @@ use partitura_run::symptom::Heat;
 /// The row of one partition.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PartitionLoad {
-    /// Of the load.
+    /// The partition's share of the load, formatted in percent.
     pub share: String,
-    /// The partition's share over a fair one: `×1.73`.
+    /// The partition's share divided by a fair share: `×1.73`.
     pub over: String,
-    /// Decides the colour of its bar.
+    /// How hot the partition is, which decides the colour of its bar.
     pub heat: Heat,
     /// Length of its bar in percent.
     pub bar: u64,
-    /// Number of different keys in it.
+    /// The number of distinct keys in the partition.
     pub keys: u64,
-    /// The heaviest keys.
+    /// The partition's heaviest keys, each as its mark and its shortened text.
     pub tiles: Vec<(KeyMark, String)>,
 }
 
@@ -34,16 +34,16 @@ pub struct TopKey {
     pub share: String,
     /// Length of its bar in percent.
     pub bar: u64,
-    /// The index of its partition. If a file has the key in several, this is the first of them.
+    /// The index of the key's partition. If an imported file has the key in several partitions, this is the first.
     pub partition: u32,
 }
 
-/// A load on a number of partitions.
+/// How a load spreads over a given number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct LoadMetrics {
-    /// One for each partition, by index.
+    /// One row for each partition, in index order.
     pub rows: Vec<PartitionLoad>,
-    /// Place of a fair share on the bars, in percent.
+    /// The position of a fair share on the bars, in percent of the full length.
     pub fair_at: u64,
     /// A fair share, formatted in percent.
     pub fair: String,
@@ -51,11 +51,11 @@ pub struct LoadMetrics {
     pub top: Vec<TopKey>,
     /// Number of different keys.
     pub keys: u64,
-    /// The largest share over the mean one.
+    /// The largest partition's share divided by the mean share, formatted.
     pub skew: String,
     /// The Gini coefficient of the partitions' shares, formatted: 0 is even, and near 1 one partition has all.
     pub gini: String,
-    /// Of the busiest partition.
+    /// How hot the busiest partition is.
     pub heat: Heat,
     /// A sentence about the hottest key.
     pub hottest: Option<String>,
@@ -63,14 +63,15 @@ pub struct LoadMetrics {
     pub busiest: Option<String>,
 }
 
-/// Most keys that are listed, and most that are searched for the rows.
+/// The maximum number of keys in the list of the heaviest. `PLACED` is the maximum number searched for the keys of each
+/// row.
 const LISTED: usize = 12;
 const PLACED: usize = 400;
-/// Most keys that a row names.
+/// The maximum number of keys named in a partition's row.
 const NAMED: usize = 6;
 
-/// Returns the load that a file shows if `in_file` is given, and else the load that the keys' partitioner causes.
-/// `tile` returns the mark of a key, given its number and its rank.
+/// Computes the load of each partition, from the partitions in the file if `in_file` is given, or else from the keys'
+/// partitioner. `tile` returns the mark of a key, given its index and its rank.
 pub fn metrics(
     keys: &Keys,
     in_file: Option<&KeyPartitions>,

@@ -1,6 +1,6 @@
-//! The view *Keys*: where a key goes, and what makes a partition hot. It has the path of one key to its partition, the
-//! load of each partition (of the run, or of the person's own file), and the keys that another number of partitions
-//! would move.
+//! The view *Keys*: where a key goes, and what makes a partition hot. It shows the path of one key to its partition,
+//! the load of each partition (from the run, or from the user's own file), and the keys that another number of
+//! partitions would move.
 //!
 //! All metrics come from `partitura-keys` and from the hashes of the engine. **Invariant:** nothing here sends a
 //! request over the network.

@@ -7,7 +7,7 @@ use partitura_engine::setup::Setting;
 use partitura_keys::{Keys, ONE, Weight};
 use partitura_run::Run;
 
-/// Everything that the load of a run depends on.
+/// The cache key of a run's load: everything that the load depends on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MadeFor {
     run: u64,
@@ -18,7 +18,7 @@ pub struct MadeFor {
     letters: usize,
 }
 
-/// Besides the keys.
+/// The settings that the load of a run depends on.
 const SETTINGS: [&Setting; 4] = [
     Setting::KEYS,
     Setting::KEY,
@@ -29,17 +29,17 @@ const SETTINGS: [&Setting; 4] = [
 /// The keys of a run, weighted as its workload chooses them.
 #[derive(Debug, Clone)]
 pub struct RunLoad {
-    /// While this is the same, the load need not be computed again.
+    /// The cache key. While it is unchanged, the load need not be computed again.
     pub made_for: MadeFor,
     /// Number of partitions of the shown topic.
     pub partitions: u32,
-    /// Weighted by the setting `keys`, and not by the records that were sent so far.
+    /// The keys, weighted by the setting `keys` and not by the records sent so far.
     pub keys: Keys,
     /// Colour and letter of each key.
     pub tiles: Vec<KeyMark>,
-    /// The setting `keys`.
+    /// The key distribution: the value of the setting `keys`.
     pub distribution: String,
-    /// A difference between this run and what the view shows.
+    /// A notice for the user if the run uses other keys or another partitioner than the view assumes.
     pub note: Option<String>,
 }
 
@@ -50,7 +50,7 @@ impl PartialEq for RunLoad {
 }
 
 impl MadeFor {
-    /// `run` is the number of the run on the screen.
+    /// Builds the cache key of a run's load. `run_number` identifies the run on the screen.
     pub fn from_run(run: &Run, run_number: u64, partitions: u32) -> Self {
         let world = run.focus();
         Self {
@@ -64,7 +64,7 @@ impl MadeFor {
 }
 
 impl RunLoad {
-    /// `palette` has the colours and letters of the run.
+    /// Computes the load for the inputs in `made_for`. `palette` has the colours and letters of the run's keys.
     pub fn new(palette: &Palette, made_for: MadeFor) -> Self {
         let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|index| made_for.settings[index].clone());
         let weights = weights_of(&distribution, &weights, made_for.keys.len());
@@ -80,7 +80,7 @@ impl RunLoad {
     }
 }
 
-/// A difference between this run and what the view shows.
+/// Returns a notice if the run uses other keys or another partitioner than the view assumes.
 fn note(key: &str, partitioner: &str) -> Option<String> {
     if !matches!(partitioner, "" | "default") {
         return Some(format!(
@@ -102,7 +102,7 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
     let ranks = 1..=count as Weight;
     match name {
         "zipf" => {
-            // As in the engine, in halves: 1 / n^(halves / 2).
+            // As in the engine, the exponent is counted in halves: 1 / n^(halves / 2).
             let halves = match argument {
                 "0.5" => 1,
                 "1" => 2,

@@ -3,21 +3,21 @@
 use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 use partitura_format::{grouped, signed};
 
-/// A step of the computation.
+/// One step of computing a key's partition with murmur2.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HashStep {
     /// The operation: `h = h × m`.
     pub what: String,
     /// The step's result, mostly as 32 bits in hexadecimal.
     pub value: String,
-    /// The title of the part that begins here.
+    /// The title of the section that begins with this step, if one does.
     pub title: Option<String>,
 }
 
-/// Groups of four bytes that are shown one by one.
+/// The maximum number of 4-byte words whose mixing steps are shown.
 const MAX_WORDS: usize = 16;
 
-/// All steps for that key and number of partitions.
+/// Returns the steps from a key's bytes through murmur2 to its partition.
 pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let steps = Murmur2Steps::new(key, partitions);
     let mut lines = Vec::new();
@@ -93,12 +93,13 @@ pub struct Glyph {
     pub hex: Vec<String>,
 }
 
-/// At most `most` characters.
+/// Returns the first `most` characters of a key, each with its bytes.
 pub fn glyphs(key: &str, most: usize) -> Vec<Glyph> {
     key.chars().take(most).map(glyph).collect()
 }
 
-/// The bytes of a key that is no text, with the letters of ASCII.
+/// Returns a glyph for each of the first `most` bytes of a binary key. Bytes other than visible ASCII are shown as a
+/// dot.
 pub fn byte_glyphs(key: &[u8], most: usize) -> Vec<Glyph> {
     let glyph = |byte: &u8| Glyph {
         shown: if byte.is_ascii_graphic() {
@@ -120,7 +121,7 @@ fn glyph(c: char) -> Glyph {
         shown: match c {
             ' ' => "␣".to_owned(),
             c if c.is_control() => "·".to_owned(),
-            // A combining mark, or one that reverses the text, needs a character to stand on.
+            // A combining mark or a text direction mark needs a base character to be visible.
             '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{fe0f}' => {
                 ['◌', c].into_iter().collect()
             }
@@ -136,7 +137,7 @@ fn hex(byte: u8) -> String {
         .collect()
 }
 
-/// As Java writes 32 bits in hexadecimal, in two groups: `0x12ab 34cd`.
+/// Formats 32 bits as Java-style hexadecimal, in two groups: `0x12ab 34cd`.
 pub fn word(n: u32) -> String {
     let mut text = String::from("0x");
     for (index, byte) in n.to_be_bytes().into_iter().enumerate() {

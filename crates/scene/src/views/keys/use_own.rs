@@ -1,4 +1,4 @@
-//! The person's own keys as the workload of a run, and messages about a file.
+//! Turns the user's own keys into the workload of a run, and writes the messages about the imported file.
 
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
@@ -7,7 +7,7 @@ use partitura_keys::{
     ClientHash, Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };
 
-/// With more keys, a link could not hold the workload.
+/// The maximum number of keys in a workload. More would not fit into a link.
 const MAX_KEYS: usize = 1_000;
 
 /// The settings that make these keys the workload.
@@ -42,7 +42,7 @@ fn within(setting: &Setting, n: u64) -> String {
     .to_string()
 }
 
-/// The workload in sentences, with everything that it leaves out.
+/// Describes in sentences the workload that is made from an import, and everything that it leaves out.
 pub fn told(import: &Import) -> Vec<String> {
     let Workload {
         keys,
@@ -89,7 +89,7 @@ pub fn told(import: &Import) -> Vec<String> {
     told
 }
 
-/// `3 rows, 2 keys`
+/// Summarises an import: `3 rows, 2 keys`. Also mentions rows without a key.
 pub fn summary(import: &Import) -> String {
     let mut text = format!(
         "{}, {}",
@@ -108,7 +108,8 @@ pub fn summary(import: &Import) -> String {
     text
 }
 
-/// What the partitions of a file show, whose rule placed the keys, and whether they have a schema.
+/// Returns sentences about how a file's records were produced: the load of its partitions, which partitioner placed the
+/// keys, and whether the keys have a schema id.
 pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
     let placed = placed.map(Placed::sentence);
     let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
@@ -116,18 +117,19 @@ pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
     in_file.into_iter().chain(placed).chain(schema).collect()
 }
 
-/// An assumption about a file, with the opposite one.
+/// An assumption about the layout of an imported file, and the alternative that the user can switch to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Assumption {
-    /// With the question, if there is one.
+    /// The sentence that states the assumption, after the question to the user if there is one.
     pub text: String,
-    /// The text of the button for the opposite.
+    /// The label of the button that switches to the alternative.
     pub button: String,
-    /// The layout for the opposite.
+    /// The file layout under the alternative assumption.
     pub layout: Layout,
 }
 
-/// `None` without a doubt, or if the person has chosen another layout.
+/// Returns the assumption behind `layout`. Returns `None` if the guess was unambiguous, or if `layout` is neither of
+/// its two candidates.
 pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
     let Doubt {
         ask,
@@ -148,7 +150,7 @@ pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
     })
 }
 
-/// Why a file has no metrics; `None` if it has some.
+/// Returns why no metrics can be computed for a file, or `None` if they can.
 pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
     if import.rows == 0 {
         return Some("There are no rows.".to_owned());

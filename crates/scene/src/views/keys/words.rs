@@ -1,9 +1,9 @@
-//! Numbers and sentences of the view.
+//! Formats the numbers and sentences of the view *Keys*.
 
 use partitura_format::{counted, percent_exact};
 use partitura_keys::Hottest;
 
-/// A share as percent. A small one is not 0.
+/// Formats a share in percent. If `is_some` is set, a share that rounds to zero becomes `< 0.1 %`.
 pub fn part(permille: u32, is_some: bool) -> String {
     if permille == 0 && is_some {
         "< 0.1 %".to_owned()
@@ -12,7 +12,7 @@ pub fn part(permille: u32, is_some: bool) -> String {
     }
 }
 
-/// The start and the end of a long key: keys with a schema differ only at the end.
+/// Shortens a long key to its start and its end, because keys with a schema differ only at the end.
 pub fn both_ends(key: &str) -> String {
     const START: usize = 12;
     const END: usize = 28;
@@ -24,7 +24,7 @@ pub fn both_ends(key: &str) -> String {
     start.chain(key.chars().skip(count - END)).collect()
 }
 
-/// A sentence about the hottest key, and up to how many partitions more of them help.
+/// Describes the hottest key, and the partition count beyond which adding partitions no longer helps.
 pub fn hottest(key: &str, hottest: Hottest, partitions: u32) -> String {
     let (key, share) = (both_ends(key), percent_exact(u64::from(hottest.permille)));
     match hottest.fits_until {

@@ -5,7 +5,7 @@ use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::Log;
 use std::ops::Range;
 
-/// Brackets that overlap lie above each other. Those that need a further level are left out.
+/// The maximum number of rows in which overlapping brackets are stacked. Brackets that need another row are left out.
 const LEVELS: usize = 3;
 
 /// The state of a transaction in one partition.
@@ -13,11 +13,11 @@ const LEVELS: usize = 3;
 pub(crate) enum Outcome {
     /// The transaction's producer can still add records.
     Open,
-    /// The coordinator has decided, but the marker is not here yet.
+    /// The coordinator has decided to commit or abort, but the marker is not in this partition yet.
     Decided,
-    /// Every consumer gets its records.
+    /// The transaction is committed, so every consumer gets its records.
     Committed,
-    /// A consumer with `read_committed` skips its records.
+    /// The transaction is aborted, so a consumer with `read_committed` skips its records.
     Aborted,
 }
 
@@ -48,17 +48,17 @@ impl Outcome {
 /// The line above the records of one transaction in one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Bracket {
-    /// The producer whose transaction it is.
     pub(crate) producer: ProducerId,
     /// Indexes in [`LogStrip::columns`]. An open transaction reaches to the end of the log.
     pub(crate) columns: Range<usize>,
     /// The bracket's row, from 0 to 2. Brackets that overlap have different ones.
     pub(crate) level: usize,
-    /// Decides its colour and its text.
+    /// The state of the transaction, which decides the bracket's colour and label.
     pub(crate) outcome: Outcome,
 }
 
-/// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
+/// Returns a bracket for each transaction in the strip, ordered by first column. `decided` lists the producers whose
+/// coordinators are sending markers.
 pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
     for (index, column) in strip.columns.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! What retention and the cleaner will do to a log, in words.
+//! Describes what retention and the log cleaner will do to a log.
 
 use super::strip::SegmentFrame;
 use partitura_engine::base::Micros;
@@ -6,7 +6,7 @@ use partitura_engine::log::{Breach, Cleanable, LogConfig};
 use partitura_engine::server::broker::Replica;
 use partitura_format::{bytes_down, counted, grouped, percent_rounded, time_exact, time_up};
 
-/// What is to become of the segments in a frame.
+/// The state of the segments in one frame of the picture, with respect to retention and compaction.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum SegmentState {
     Deleted,
@@ -14,29 +14,29 @@ pub(crate) enum SegmentState {
     Remote,
     /// Several segments share the frame.
     Many,
-    /// The next check of retention deletes it.
+    /// The next retention check deletes the segment.
     Expired,
     /// The segment gets the new records.
     Active,
-    /// The cleaner has compacted it.
+    /// The cleaner has compacted the segment.
     Clean,
     Dirty,
-    /// With the share of `retention.ms` that is left, if there is such a limit.
+    /// A closed segment, with the fraction of its retention time that is left, if there is a time limit.
     Closed(Option<f64>),
 }
 
-/// The future of one replica's log.
+/// A forecast of what retention and compaction will do to one replica's log.
 pub(crate) struct Cleanup<'a> {
     replica: &'a Replica,
     now: Micros,
-    /// The broker's next check of retention, and the next round of its cleaner.
+    /// The times of the broker's next retention check and of its cleaner's next round.
     tasks: [Option<Micros>; 2],
     cleanable: Cleanable,
     /// Number of segments that the next check deletes.
     due: usize,
 }
 
-/// What a topic keeps, in one or two sentences.
+/// Describes a topic's cleanup policy and retention limits in one or two sentences.
 pub(crate) fn policy(config: &LogConfig) -> String {
     let time = config
         .retention
@@ -60,7 +60,8 @@ pub(crate) fn policy(config: &LogConfig) -> String {
     }
 }
 
-/// What each tier keeps. A limit that both have is named only for the store.
+/// Describes the retention of the remote store and of the local disk. A limit that both share is named only for the
+/// store.
 fn tiered_policy(config: &LogConfig) -> String {
     let kept = |[time, size]: [Option<u64>; 2]| {
         let limits: Vec<String> = time.map(time_exact).into_iter().chain(size.map(bytes_down)).collect();
@@ -76,7 +77,8 @@ fn tiered_policy(config: &LogConfig) -> String {
 }
 
 impl<'a> Cleanup<'a> {
-    /// `tasks` has the times of the broker's next check of retention and of its cleaner's next round.
+    /// Creates the forecast for a replica. `tasks` has the times of the broker's next retention check and of its
+    /// cleaner's next round.
     pub(crate) fn from_replica(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
         let (log, committed) = (replica.log(), replica.high_watermark());
         let due = Breach::ALL.map(|breach| log.deletable(breach, committed, now.cast_signed()));
@@ -89,7 +91,7 @@ impl<'a> Cleanup<'a> {
         }
     }
 
-    /// The state of a frame, and the same in a few words.
+    /// Returns the state of a frame's segments, and a short label for it.
     pub(crate) fn state(&self, frame: &SegmentFrame) -> (SegmentState, String) {
         let log = self.replica.log();
         let (index, compacts) = (frame.segments.start, log.config().cleanup.compact);
@@ -127,7 +129,7 @@ impl<'a> Cleanup<'a> {
         log.config().copies() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
     }
 
-    /// What happens to the log next; empty if nothing does soon.
+    /// Describes what retention or the cleaner does to the log next. Returns an empty string if nothing is due soon.
     pub(crate) fn next(&self) -> String {
         let (log, cleanable) = (self.replica.log(), &self.cleanable);
         let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));

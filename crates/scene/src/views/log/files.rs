@@ -4,7 +4,7 @@ use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::log::Log;
 use partitura_format::{bytes_down, clock_ms, grouped};
 
-/// The most entries that are listed of each index.
+/// The maximum number of entries listed for each index.
 const ENTRIES: usize = 3;
 
 /// The titles of the columns in the table of files.
@@ -15,7 +15,8 @@ pub const HEADS: [&str; 4] = [
     "Time index: time → offset",
 ];
 
-/// A line below [`HEADS`] for each segment that has a frame of its own in the picture.
+/// Returns the rows of the table of files, with the columns of [`HEADS`]: one for each segment that has its own frame
+/// in the picture.
 pub fn rows(log: &Log) -> Vec<[String; 4]> {
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);

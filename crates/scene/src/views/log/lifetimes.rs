@@ -1,4 +1,5 @@
-//! The time that `retention.ms` leaves each record by its timestamp, as a bar above it.
+//! The time that each record has left under `retention.ms`, according to its timestamp. It is drawn as a bar above the
+//! record.
 
 use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::base::Micros;
@@ -10,22 +11,23 @@ const DAY_US: u64 = 86_400_000_000;
 /// The mean length of a year.
 const YEAR_MS: i64 = 31_556_952_000;
 
-/// The bar of one record.
+/// The retention time that one record has left, drawn as a bar.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Lifetime {
-    /// The time that is left, from 0 to 1. A record with the time of this moment has 1.
+    /// The fraction of `retention.ms` that is left, from 0 to 1. A record stamped with the current time has 1.
     pub(crate) left: f64,
     /// The time that is left, in microseconds.
     pub(crate) left_us: Micros,
-    /// Where its timestamp is, if the bar has no space for it.
+    /// Set if the record's timestamp is outside the range that the bar can show.
     pub(crate) beyond: Option<Beyond>,
-    /// The producer's timestamp, if that is not the time of `send()`: `1970`, `+50 min`. Otherwise empty.
+    /// A label for the producer's timestamp if that differs from the time of `send()`: `1970`, `+50 min`. Otherwise
+    /// empty.
     pub(crate) label: String,
-    /// Whether the broker has replaced that timestamp.
+    /// Whether the broker has replaced the producer's timestamp.
     pub(crate) is_replaced: bool,
 }
 
-/// A timestamp outside of the time that a topic keeps.
+/// The side on which a timestamp lies outside a topic's retention window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Beyond {
     /// The timestamp was too old when it was sent.
@@ -34,7 +36,8 @@ pub(crate) enum Beyond {
     Future,
 }
 
-/// One item for each column of the strip. Empty if the log has no limit of time.
+/// Returns the lifetime of each column's record, with `None` for other columns. The list is empty if the log has no
+/// time-based retention.
 pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<Lifetime>> {
     let Some(retention_us) = log.config().retention.0.filter(|_| log.config().cleanup.delete) else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! What a group has got of a partition.
+//! How far a consumer group has read a partition, and which records it has processed.
 
 use super::brackets::Outcome;
 use super::strip::{ColumnContent, LogStrip};
@@ -13,38 +13,39 @@ use partitura_engine::wire::IsolationLevel;
 use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 
-/// A group below a strip.
+/// A consumer group's progress in one partition, as drawn below the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Reader {
     /// The group's `group.id`.
     pub(crate) group: String,
-    /// `isolation.level`, if the run has transactions. That of real clients is not in the setup.
+    /// The group's `isolation.level`. Empty if the run has no transactions, or for real clients, whose level is not in
+    /// the setup.
     pub(crate) level: &'static str,
     /// The consumer that owns the partition.
     pub(crate) owner: Option<u8>,
-    /// The state of that consumer.
+    /// The state of the consumer that owns the partition.
     pub(crate) mood: Mood,
-    /// The [border](LogStrip::border) up to which it has read.
+    /// The column [border](LogStrip::border) up to which the group has read.
     pub(crate) reach: usize,
-    /// The columns whose records its application has got.
+    /// The columns whose records the group's application has processed.
     pub(crate) got: Vec<usize>,
-    /// The group's committed offset and its lag, in words.
+    /// The group's committed offset and its lag, as text.
     pub(crate) metrics: String,
-    /// Records that it has missed or processed twice; only counts above 0.
+    /// The counts of records that the group has missed, processed twice or ignored. Counts of 0 are left out.
     pub(crate) counts: Vec<ReaderCount>,
 }
 
-/// Records that a group has not processed exactly once.
+/// A count of records that a group has not processed exactly once.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ReaderCount {
-    /// Such as `58 never read`.
+    /// The count as text, such as `58 never read`.
     pub(crate) words: String,
-    /// What makes it red; `None` if it is harmless.
+    /// The symptom for which the count is drawn in red, or `None` if it is harmless.
     pub(crate) fault: Option<IntendedSymptom>,
 }
 
 impl Reader {
-    /// The words behind its name: its metrics, and whether it lacks a consumer.
+    /// Returns the text after the group's name: its metrics, and whether the partition lacks a consumer.
     pub(crate) fn status(&self) -> String {
         match (self.owner, self.metrics.as_str()) {
             (Some(_), metrics) => metrics.to_owned(),
@@ -53,7 +54,8 @@ impl Reader {
         }
     }
 
-    /// `None` for a group that has no consumers and has never committed.
+    /// Returns the progress of the focused group in partition `id`, or `None` if the group has no consumers and no
+    /// committed offset there.
     pub(crate) fn from_group(
         focus: Focus,
         view: &ClusterView,
@@ -100,7 +102,7 @@ impl Reader {
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             metrics: format!("{committed} · lag {}", grouped(own.lag)),
-            // These are metrics of the whole topic.
+            // The counts cover the whole topic, so only partition 0 shows them.
             counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })
     }
@@ -109,7 +111,7 @@ impl Reader {
 fn counts(focus: Focus) -> Vec<ReaderCount> {
     let effects = focus.effects();
     let repeats = match focus.group().application.guarantee {
-        // The results of the first time were aborted.
+        // Harmless, because the results of the first attempt were aborted.
         Guarantee::ExactlyOnce => (effects.repeated, "processed again after an abort", None),
         _ => (effects.repeated, "processed twice", Some(IntendedSymptom::Repeated)),
     };

@@ -10,69 +10,70 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The most columns of a strip.
+/// The maximum number of columns in a strip.
 pub(crate) const COLUMNS: usize = 28;
-/// The most segments with a frame of their own. Further ones, in the middle, share a frame.
+/// The maximum number of frames for segments. With more segments, the middle ones share a frame.
 const FRAMES: usize = 6;
-/// A frame has at least this many columns, so that its words fit.
+/// The minimum number of columns in a frame, so that its label fits.
 const NARROWEST: usize = 3;
-/// More removed offsets in a row share one column.
+/// The longest run of removed offsets that gets a column per offset. A longer run shares one column.
 const SINGLE_GAPS: u64 = 4;
-/// How far back a segment is searched for records.
+/// How many offsets back from its end a segment is searched for records.
 const SEARCHED: u64 = 256;
 
-/// One column.
+/// One column of a log's strip, which stands for one offset or a range of offsets.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct StripColumn {
-    /// Empty for a column that only fills its frame.
+    /// The offsets that the column stands for. Empty if the column only pads its frame.
     pub(crate) offsets: Range<Offset>,
-    /// A record, a marker, or what stands for offsets without one.
+    /// A record, a transaction marker, or a placeholder.
     pub(crate) content: ColumnContent,
-    /// The producer whose transaction it belongs to.
+    /// The producer whose transaction the column's batch belongs to, if any.
     pub(crate) transaction: Option<ProducerId>,
-    /// The first offset of its batch.
+    /// The base offset of the column's batch.
     pub(crate) batch: Option<Offset>,
-    /// The column's share of the bytes of its batch, as that is stored; `None` without a batch.
+    /// The stored size of the column's batch divided by its number of records, in bytes. `None` without a batch.
     pub(crate) bytes: Option<u32>,
 }
 
 /// What a column shows.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum ColumnContent {
-    /// `text` has the key and the value.
+    /// A data record.
     Record {
         id: RecordId,
-        /// The letters and the colour of its subject.
+        /// The letters and the colour of the record's subject.
         key: KeyMark,
-        /// For the tooltip: `match-7: update 12`.
+        /// The subject and the value, for the tooltip: `match-7: update 12`.
         text: String,
-        /// The last word of its value, if the scenario or a person gave it one: `Bern` for `lives in Bern`.
-        /// A bare number is left out, because it looks like an offset.
+        /// The last word of the record's value, if the scenario or the user gave it one: `Bern` for `lives in Bern`. A
+        /// bare number is left out, because it looks like an offset.
         value: Option<String>,
         /// The record's value is null, so compaction deletes its key.
         is_tombstone: bool,
     },
     /// The control record that ends a transaction.
     Marker {
-        /// `false` for an abort.
+        /// `true` for a commit, `false` for an abort.
         commit: bool,
     },
     /// Compaction has removed the records.
     Gap,
     /// The records are before the log start offset.
     Deleted,
-    /// Offsets for which there is no space.
+    /// An ellipsis for offsets that do not fit into the strip.
     More,
-    /// Fills a frame that would be too narrow for its words.
+    /// Padding for a frame that would be too narrow for its label.
     Nothing,
 }
 
-/// The columns of one or more segments. Without segments, it stands for those that are deleted or freed.
+/// A frame around the columns of one or more segments. A frame without segments stands for offsets that are deleted or
+/// only in the remote store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct SegmentFrame {
-    /// Places in [`Log::segments`].
+    /// Indexes in [`Log::segments`].
     pub(crate) segments: Range<usize>,
-    /// Whether its records are only in the remote store.
+    /// Whether the frame's records are only in the remote store.
     pub(crate) is_freed: bool,
     /// Indexes in [`LogStrip::columns`]; at least three.
     pub(crate) columns: Range<usize>,
@@ -81,9 +82,9 @@ pub(crate) struct SegmentFrame {
 /// One replica's log in at most [`COLUMNS`] columns.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct LogStrip {
-    /// By ascending offset.
+    /// The columns, by ascending offset.
     pub(crate) columns: Vec<StripColumn>,
-    /// From left to right. Each column is in exactly one.
+    /// The frames, from left to right. Each column is in exactly one frame.
     pub(crate) frames: Vec<SegmentFrame>,
 }
 
@@ -91,7 +92,8 @@ pub(crate) struct LogStrip {
 pub(crate) type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
 
 impl LogStrip {
-    /// Freed segments share one frame in front of those on the disk.
+    /// Builds the strip of a replica's log. Segments that are only in the remote store share one frame, in front of the
+    /// local ones.
     pub(crate) fn from_log(log: &Log, describe: Describe) -> Self {
         let offsets = |index: usize| log.segments()[index].base..log.segment_end(index);
         let columns = |offsets: Range<Offset>, _, most| {
@@ -101,7 +103,7 @@ impl LogStrip {
         Self::new(log.segments().len(), log.start(), &offsets, &columns)
     }
 
-    /// The segments of a partition in the remote store.
+    /// Builds the strip of a partition's segments in the remote store.
     pub(crate) fn from_store(stored: &[Rc<RemoteSegment>], describe: Describe) -> Self {
         let offsets = |index: usize| stored[index].segment.base..stored[index].end;
         let columns = |offsets: Range<Offset>, index: usize, most| {
@@ -115,8 +117,9 @@ impl LogStrip {
         }
     }
 
-    /// The newest segments get the most columns. `offsets` gives those of the segment at a place, and `columns_of`
-    /// at most that many columns for offsets at a place. Offsets from `start` to the first segment are freed.
+    /// Lays out `count` segments, giving the newest the most columns. `offsets` returns the offsets of the segment at
+    /// an index. `columns_of` takes offsets, a segment index and a maximum count, and returns columns. Offsets from
+    /// `start` to the first segment are only in the remote store.
     fn new(
         count: usize,
         start: Offset,
@@ -174,7 +177,7 @@ impl LogStrip {
         Some(newest)
     }
 
-    /// The number of columns that end at or before an offset, which is the place of a line in front of that offset.
+    /// Returns the index of the column border in front of `offset`: the number of columns that end at or before it.
     pub(crate) fn border(&self, offset: Offset) -> usize {
         let is_before = |column: &StripColumn| !column.offsets.is_empty() && column.offsets.end <= offset;
         self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
@@ -232,7 +235,7 @@ fn searched_from(offsets: &Range<Offset>) -> Offset {
     offsets.start.max(offsets.end.saturating_sub(SEARCHED))
 }
 
-/// The last columns of a segment, at most `most`. The first one stands for all offsets that do not fit.
+/// Returns the last columns of a segment, at most `most`. If some offsets do not fit, the first column stands for them.
 fn last_columns(
     entries: &mut dyn Iterator<Item = &LogEntry>,
     offsets: Range<Offset>,

@@ -1,4 +1,4 @@
-//! The writers that matter in a log: producers with transactions, and applications that write results.
+//! The writers that the view *Log* shows: transactional producers, and applications that write results to a topic.
 
 use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
@@ -10,36 +10,37 @@ use partitura_format::{capitalised, counted, time_up};
 use partitura_run::why::node;
 use tiny_sort::stable::sort_by_key;
 
-/// The most writers that are listed, and the most partitions in a sentence.
+/// The maximum number of writers that are listed, and of partitions that a sentence names.
 const LISTED: usize = 6;
 
 /// A process that writes, or the open transaction that one has left behind.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Writer {
-    /// `Consumer 2`, or else the transactional id.
+    /// The writer's display name: `Consumer 2` for an application, or else the transactional id.
     pub name: String,
-    /// The commands that a person can give it, each with the text of its button.
+    /// The commands that the user can give the writer, each with the label of its button.
     pub commands: Vec<(String, Command)>,
-    /// `None` for a transactional id that no simulated process uses.
+    /// The writer's process and its status. `None` for a transactional id that no simulated process uses.
     pub(super) process: Option<(NodeId, ProcessStatus)>,
-    /// Whether it is known to be gone. No broker knows that of a real client.
+    /// Whether the writer is known to be gone. No broker can know that of a real client.
     pub(crate) is_gone: bool,
     pub(super) transaction: Option<Transaction>,
-    /// The names of the topics that it writes to.
+    /// The names of the topics that the writer writes to.
     pub(super) topics: Vec<String>,
-    /// All about it, in whole sentences.
+    /// A full description of the writer, in whole sentences.
     pub(super) words: String,
 }
 
-/// A transactional id, as its coordinator has it.
+/// The state of a transactional id at its coordinator.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Transaction {
     pub(super) state: TransactionState,
     /// The partitions of the transaction that have no marker yet.
     pub(super) partitions: Vec<PartitionId>,
-    /// What is left of `transaction.timeout.ms` while it is open, and the same from 0 to 1.
+    /// The time left of `transaction.timeout.ms`, as a duration and as a fraction from 0 to 1. `None` unless the
+    /// transaction is open.
     pub(super) left: Option<(Micros, f64)>,
-    /// The records in its producer's buffer.
+    /// The number of records in the producer's buffer.
     pub(super) waiting: u64,
 }
 
@@ -59,7 +60,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
         let writer = match own {
             Some(index) => &mut all[index],
-            // An application with a new id at each start leaves many behind.
+            // An application that uses a new transactional id at each start leaves many unused ids behind.
             None if owner.is_none() && state.partitions.is_empty() => continue,
             None => all.push_mut(Writer {
                 name: id.to_string(),
@@ -128,7 +129,7 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, wo
     words
 }
 
-/// The calls of a producer whose transactions a person begins and ends.
+/// Returns the commands Begin, Commit and Abort if the user controls the transactions of `owner` by hand.
 fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
     let NodeId::Producer(producer) = owner else {
         return Vec::new();

@@ -8,10 +8,10 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile
 use partitura_format::counted;
 use partitura_run::projections::other_brokers::ProcessedMessage;
 
-/// The jobs that are seen in the bin.
+/// The number of deleted jobs that are visible in the bin.
 const SCRAPS: u64 = 6;
 
-/// The bin of a row.
+/// The rubbish bin at the right of a row, which receives the jobs that the queue deletes.
 pub(super) struct Bin {
     rect: Rect,
 }
@@ -26,12 +26,12 @@ impl Bin {
         }
     }
 
-    /// Where the consumers end. A job that was done twice has room between them and the bin.
+    /// Returns the x of the consumers' right edge. This leaves space before the bin for a job that was done twice.
     pub(super) fn workers_right(&self, row: &Row) -> f64 {
         self.rect.x - 1.6 * row.unit
     }
 
-    /// Where jobs fall in.
+    /// The point at which jobs drop into the bin.
     fn mouth(&self) -> Point {
         Point::new(self.rect.x + 0.15 * self.rect.w, self.rect.y + 0.15 * self.rect.h)
     }
@@ -76,7 +76,7 @@ impl Bin {
             .value = Some(count);
     }
 
-    /// The place of a job in the can, from the bottom.
+    /// Returns the bounds of the slot with this index in the bin, counted from the bottom.
     fn scrap(&self, place: u64) -> Rect {
         let Rect { x, y, w, h } = self.rect;
         let (column, level) = ((place % 3) as f64, (place / 3) as f64);
@@ -114,7 +114,7 @@ impl Bin {
         )
     }
 
-    /// Draws one job behind both of its consumers, in one frame.
+    /// Draws a job that was done twice, once beside each of its two consumers, in one frame.
     fn draw_twice(
         &self,
         sheet: &mut Sheet,
@@ -169,7 +169,7 @@ impl Bin {
     }
 }
 
-/// The last job that was done again, and its earlier processing.
+/// Finds the most recent job that was done twice. Returns its repeat and its earlier processing, in that order.
 fn done_twice(side: &OtherSide) -> Option<[ProcessedMessage; 2]> {
     let processed = &side.history.processed;
     processed.iter().enumerate().find_map(|(age, last)| {

@@ -1,4 +1,4 @@
-//! What RabbitMQ, SQS and Pulsar have in common: their consumers, each with the jobs that it has got in advance.
+//! The drawing that RabbitMQ, SQS and Pulsar have in common: their consumers, each with its prefetched jobs.
 
 use super::MAX_LANES;
 use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
@@ -13,10 +13,10 @@ use partitura_run::Run;
 use partitura_run::projections::other_brokers::OtherBrokerHistory;
 use tiny_sort::stable::sort_by_key;
 
-/// The most tiles in front of a consumer.
+/// The maximum number of prefetched jobs drawn in front of a consumer.
 const MAX_PREFETCHED: usize = 24;
 
-/// One of the other brokers, with its past.
+/// A broker other than Kafka (RabbitMQ, SQS or Pulsar), with its model and its history.
 pub(super) struct OtherSide<'r> {
     pub(super) product: System,
     pub(super) model: &'r OtherBroker,
@@ -24,7 +24,7 @@ pub(super) struct OtherSide<'r> {
 }
 
 impl<'r> OtherSide<'r> {
-    /// `None` if the run does not have that broker.
+    /// Returns the broker `product` of a run, or `None` if the run does not have it.
     pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
         let (model, history) = (
             run.world().other_broker(product)?,
@@ -37,13 +37,14 @@ impl<'r> OtherSide<'r> {
         })
     }
 
-    /// The frame of its row. `verb` says what it does with a job that is done.
+    /// Draws the panel of the broker's row. `verb` says what the broker does with a finished job.
     pub(super) fn draw_panel(&self, sheet: &mut Sheet, row: &Row, verb: &str) {
         let note = format!("{verb} · {} to do", grouped(self.model.waiting()));
         row.draw_panel(sheet, self.product.title(), &note);
     }
 
-    /// Makes the broker a part that a step can mark. `about` is a sentence.
+    /// Registers `rect` as the broker, so that a step can highlight it. `about` is the first sentence of its
+    /// description.
     pub(super) fn add_part(&self, sheet: &mut Sheet, rect: Rect, about: &str) {
         let words = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
         let click = match self.product {
@@ -53,7 +54,7 @@ impl<'r> OtherSide<'r> {
         sheet.part(self.product.name(), rect, words, click);
     }
 
-    /// The jobs that the consumer in that index has got, and has not begun.
+    /// Returns the number of jobs that the consumer at `index` has received but not begun.
     pub(super) fn prefetched(&self, index: usize) -> u64 {
         let work = self.model.consumers().get(index).and_then(OtherConsumer::work);
         self.model.held_by(index) - u64::from(work.is_some())
@@ -81,7 +82,8 @@ impl<'r> OtherSide<'r> {
     }
 }
 
-/// A model does not tell a crash from an end in good order. The consumer of Kafka in the same place does.
+/// Whether the consumer at `index` was closed cleanly. The models of other brokers cannot tell that from a crash, so
+/// this checks the Kafka consumer with the same index.
 fn was_closed(sheet: &Sheet, index: usize) -> bool {
     let view = sheet.run.world().beside_other_brokers().view();
     let twin = (view.consumers.iter())
@@ -93,14 +95,14 @@ fn was_closed(sheet: &Sheet, index: usize) -> bool {
 /// How the jobs of a broker reach its consumers.
 pub(super) struct Deliveries<'d> {
     pub(super) workers: &'d [Worker],
-    /// The width of the room for prefetched jobs.
+    /// The width of the tray for prefetched jobs.
     pub(super) tray_width: f64,
     pub(super) role: TileRole,
-    /// The way of a job from the producer into the broker.
+    /// Returns the route of a job from the producer into the broker.
     pub(super) entry: &'d dyn Fn(Job) -> Vec<Point>,
-    /// Where the jobs for the consumer in that place leave the broker.
+    /// Returns the point at which jobs leave the broker for the consumer with the given index.
     pub(super) exit: &'d dyn Fn(usize) -> Point,
-    /// How often a job is delivered at most.
+    /// The maximum number of deliveries of a job, if there is a limit.
     pub(super) limit: Option<u32>,
 }
 
@@ -111,7 +113,7 @@ impl Deliveries<'_> {
         [Course::Level((self.exit)(place), tray), Course::Arc(tray, door, 0.0)]
     }
 
-    /// The way of a job from the broker to the consumer in that index.
+    /// Returns the route of a job from the broker to the consumer at `index`.
     pub(super) fn onward(&self, index: usize) -> Vec<Point> {
         self.link(index)[0].points().collect()
     }
@@ -213,7 +215,7 @@ impl Deliveries<'_> {
     }
 }
 
-/// The place of a tile in a line whose tiles are that close.
+/// Returns `slot`, narrowed to fit into a line of tiles that are `pitch` apart.
 pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
     let width = slot.w.min(0.86 * pitch);
     Rect {

@@ -1,8 +1,8 @@
-//! The forms by which the parts of this picture are recognised. Each fills its rectangle.
+//! The icons of the picture *Other brokers*. Each fills its rectangle.
 
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 
-/// The point at these shares of the width and the height.
+/// Returns the point at the fractions `x` of the width and `y` of the height of `rect`.
 fn at(rect: Rect, x: f64, y: f64) -> (f64, f64) {
     (rect.x + x * rect.w, rect.y + y * rect.h)
 }
@@ -16,7 +16,7 @@ fn pen(rect: Rect) -> f64 {
     (0.06 * rect.w.min(rect.h)).clamp(1.2, 2.6)
 }
 
-/// An exchange of RabbitMQ: a diamond in which one way forks into three.
+/// Draws a RabbitMQ exchange: a diamond in which one arrow forks into three.
 pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
     let diamond = [(0.0, 0.5), (0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)];
     let fork = point(rect, 0.42, 0.5);
@@ -55,7 +55,7 @@ pub(super) fn pipe(rect: Rect, head_is_right: bool) -> [Shape; 3] {
     ]
 }
 
-/// A service in the cloud.
+/// Draws a cloud, the icon of a hosted service.
 pub(super) fn cloud(rect: Rect) -> Shape {
     let inner = rect.inset(0.11 * rect.h);
     let bumps = ((inner.w / (0.5 * rect.h)).round() as usize).clamp(3, 12);

@@ -19,17 +19,17 @@ use partitura_run::projections::traffic::Handler;
 use partitura_run::symptom::SymptomArea;
 use tiny_sort::stable::sort_by_key;
 
-/// A partition at its place.
+/// The lane of one Kafka partition, with its bounds on screen.
 struct Lane<'r> {
     index: u16,
     rect: Rect,
     log: &'r Log,
     strip: LogStrip,
-    /// The first record that the group has not processed.
+    /// The offset of the first record that the group has not processed.
     position: u64,
     /// The first unprocessed record, if it has failed and blocks the partition.
     blocking: Option<&'r BlockingRecord>,
-    /// The way from the producer to its left end.
+    /// The route from the producer to the left end of the lane.
     entry: Course,
 }
 
@@ -67,7 +67,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         .iter()
         .filter(|one| *one.group == *view.group.id)
         .collect();
-    // If not all fit, those come first that read a lane.
+    // If not all consumers fit, prefer those that read a partition that is drawn.
     if consumers.len() > MAX_LANES {
         sort_by_key(&mut consumers, |consumer| {
             lanes
@@ -83,7 +83,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
     }
 }
 
-/// All partitions, or else the worst ones.
+/// Returns all partitions, or the worst ones if not all fit.
 fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v PartitionView> {
     let symptoms = sheet.shown.marked_symptoms();
     let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
@@ -93,7 +93,7 @@ fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v Partiti
     partitions
 }
 
-/// The longest copy of a partition, so that the records are also drawn while it has no leader.
+/// Returns the longest log among a partition's replicas, so that the records are also drawn while it has no leader.
 pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> Option<&'r Log> {
     let (world, id) = (sheet.run.world(), sheet.world.topic_id()?.partition_at(partition.index));
     let logs = partition
@@ -103,7 +103,7 @@ pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> O
     logs.max_by_key(|log| log.end())
 }
 
-/// `None` for a marker, and for a record that is deleted.
+/// Returns the job at `offset`, or `None` for a transaction marker or a deleted record.
 pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
     let entry = log.entries_from(offset).next()?;
     let (place, record) = entry.record_at(offset)?;
@@ -114,7 +114,7 @@ pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
 }
 
 impl<'r> Lane<'r> {
-    /// `None` for a partition that is on no disk.
+    /// Lays out the lane of a partition. Returns `None` if no broker has a replica of it.
     fn new(
         sheet: &mut Sheet<'r>,
         row: &Row,
@@ -160,7 +160,7 @@ impl<'r> Lane<'r> {
         consumer.owned.iter().any(|owned| owned.partition == self.index)
     }
 
-    /// The foot of the reader's marker.
+    /// The lower end of the marker for the group's position.
     fn marker(&self) -> Point {
         Point::new(self.strip.x(self.position), self.rect.bottom() - 0.08 * self.rect.h)
     }
@@ -219,7 +219,7 @@ impl<'r> Lane<'r> {
         symbols::position_mark(self.marker().x, (self.rect.y, self.marker().y), true)
     }
 
-    /// An arrow from where the marker has been, if the group reads records again.
+    /// Draws an arrow from the group's furthest position back to its current one, if it reads records again.
     fn way_back(&self, sheet: &Sheet, row: &Row) -> Option<Shape> {
         let reached = sheet.run.projections().traffic.work.reached(self.index);
         let at = |x: f64| Point::new(x, self.rect.y);
@@ -231,7 +231,7 @@ impl<'r> Lane<'r> {
         })
     }
 
-    /// The way from the marker to a consumer.
+    /// The route from the group's position marker to a consumer.
     fn link(&self, worker: &Worker) -> [Course; 2] {
         let (foot, end) = (self.marker(), Point::new(self.rect.right(), self.marker().y));
         [Course::Arc(foot, end, 0.0), Course::Level(end, worker.door())]
@@ -271,7 +271,8 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
     shapes.extend(worker.shapes(row));
     row.layer(sheet, &format!("consumer-{number}"), shapes);
 
-    // The run does not say which record a consumer has in hand. With one partition to do, it is the first one there.
+    // The run does not say which record a consumer is processing. If only one of its partitions has unprocessed
+    // records, it is the first of those.
     if let [lane] = open[..]
         && (consumer.busy || lane.blocking.is_some())
         && let Some(job) = job_at(lane.log, lane.position)

@@ -1,7 +1,7 @@
 //! A whole log in one line, the oldest record at the left: a partition of Kafka, or Pulsar's topic in BookKeeper.
 //!
-//! When the line is full, the records far behind the reader get thin, a page at a time. So the reader is seen to move,
-//! and no record leaves the picture.
+//! When the line is full, the records far behind the reader are drawn thin, a page at a time. So the reader visibly
+//! moves, and no record leaves the picture.
 
 use super::row::{Job, Row, TileRole, Way, is_named};
 use crate::drawing::Sheet;
@@ -11,35 +11,35 @@ use std::ops::Range;
 
 /// The thin records get at most this share of the line.
 const OLD_SHARE: f64 = 0.25;
-/// If records are closer than this, one stands for several.
+/// The minimum distance between drawn records. If records are closer, one is drawn for several.
 const MIN_PITCH: f64 = 3.0;
-/// Records that are closer than this do not travel.
+/// The minimum width of an animated tile. Narrower records are drawn as static shapes.
 const MIN_TILE: f64 = 8.0;
 
-/// What has become of a record in a log.
+/// The processing state of a record in a log.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) enum StoredState {
     Waiting,
     Done,
-    /// The record has failed. If it comes again after a delay, this share of the delay is left.
+    /// The record has failed. If it is redelivered after a delay, the value is the fraction of the delay that is left.
     Failed(Option<f64>),
 }
 
-/// The places of the records of one log.
+/// The layout of one log's records in a single line.
 pub(super) struct LogStrip {
     room: Rect,
     offsets: Range<u64>,
-    /// The records before it are thin. It is no whole number while it moves.
+    /// The offset before which records are drawn thin. It is fractional while it is animated.
     base: f64,
     old_width: f64,
     pitch: f64,
 }
 
 impl LogStrip {
-    /// `room` is as high as a tile. `position` is the first record that is not done, and `lane` tells apart the logs
-    /// of a row.
+    /// Lays out a log in `room`, which is as high as a tile. `position` is the first unprocessed offset, and `lane`
+    /// distinguishes the logs of a row.
     pub(super) fn new(sheet: &mut Sheet, row: &Row, lane: u16, room: Rect, offsets: Range<u64>, position: u64) -> Self {
-        /// A movement of less than a few units is not eased.
+        /// Scales offsets up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
         let (full, start, end) = (row.pitch(), offsets.start as f64, offsets.end as f64);
         let page = ((0.42 * room.w / full) as u64).max(1);
@@ -74,7 +74,7 @@ impl LogStrip {
         self.room.x + x.min(self.room.w)
     }
 
-    /// The place of these records, with a gap around it.
+    /// Returns the bounds of the records at `offsets`, with a gap on both sides.
     pub(super) fn slot(&self, offsets: Range<u64>) -> Rect {
         let (left, right) = (self.x(offsets.start), self.x(offsets.end));
         let gap = (0.12 * (right - left)).clamp(0.8, 4.0);
@@ -90,7 +90,8 @@ impl LogStrip {
         self.slot(offset..offset + 1).centre()
     }
 
-    /// The records that are drawn, each with those that it stands for.
+    /// Returns the offsets that each drawn record stands for. A range has several where the log is too dense to draw
+    /// all.
     pub(super) fn runs(&self) -> impl Iterator<Item = Range<u64>> + use<> {
         let (start, base, end) = (self.offsets.start, self.base.ceil() as u64, self.offsets.end);
         let old_pitch = self.old_width / (self.base - start as f64).max(1.0);
@@ -105,7 +106,8 @@ impl LogStrip {
             })
     }
 
-    /// Adds the tiles of the records that wait, and returns the shapes of all others. Those that are done are pale.
+    /// Adds tiles for the waiting, failed and highlighted records, and returns plain shapes for the rest. Processed
+    /// records are pale.
     pub(super) fn draw(
         &self,
         sheet: &mut Sheet,

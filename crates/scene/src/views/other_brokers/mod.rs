@@ -1,9 +1,10 @@
 //! The picture *Other brokers*: the same jobs in Kafka and in RabbitMQ, SQS or Pulsar, each in a row of its own.
 //!
-//! A queue deletes: a job leaves it, goes to a consumer, and then into a bin. A log keeps: it grows, a marker moves
-//! along it, and the consumer gets a copy. A migration has another form, with a column for each job.
+//! A queue deletes its jobs: a job leaves it, goes to a consumer, and then into a bin. A log keeps them: it grows, a
+//! marker moves along it, and the consumer gets a copy. A migration has another layout, with a column for each job.
 //!
-//! A step chooses the brokers by the parts that it marks. Without such a mark, all brokers of the run are drawn.
+//! A lesson's step chooses the brokers by the parts that it highlights. If it highlights none, all brokers of the run
+//! are drawn.
 
 mod bin;
 mod consumers;
@@ -29,16 +30,16 @@ use partitura_engine::sim::World;
 use partitura_lesson::Target;
 use row::Row;
 
-/// The most partitions, and the most consumers, in a row.
+/// The maximum number of partitions, and of consumers, drawn in a row.
 const MAX_LANES: usize = 6;
-/// The least height of one of them.
+/// The minimum height for one partition or consumer in a row.
 const MIN_LANE: f64 = 24.0;
-/// The least height of a migration.
+/// The minimum height of the picture of a migration.
 const MIN_MIGRATION: f64 = 240.0;
 /// The space around the picture, and between its rows.
 const GAP: f64 = 6.0;
 
-/// Whether the run has another broker.
+/// Whether the run has a broker other than Kafka: RabbitMQ, SQS or Pulsar.
 pub(crate) fn applies(world: &World) -> bool {
     System::OTHER_BROKERS
         .into_iter()
@@ -70,7 +71,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     }
 }
 
-/// The brokers that the open step marks at any time of its clip, or else all.
+/// Returns the other brokers that the open step highlights at any time, or all of them if it highlights none.
 fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
     let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
     let is_marked = |side: &OtherSide| {
@@ -92,14 +93,14 @@ fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
     sides
 }
 
-/// The producer at the left, and a row for Kafka and for each of these brokers.
+/// Draws the producer at the left, a row for Kafka if `has_kafka` is set, and a row for each broker in `sides`.
 fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]) {
     let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
     let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
     let lanes = lanes.clamp(2, MAX_LANES) as f64;
     let kafka = has_kafka.then_some(None).into_iter();
     let rows: Vec<Option<&OtherSide>> = kafka.chain(sides.iter().map(Some)).collect();
-    // Pulsar has two levels.
+    // Pulsar's row is taller, because it has two tiers: the brokers and BookKeeper.
     let weight = |side: Option<&OtherSide>| match side {
         Some(side) if side.product == System::Pulsar => 1.35,
         _ => 1.0,

@@ -7,12 +7,12 @@ use partitura_draw::{Course, Ink, Rect, Shape, symbols};
 use partitura_engine::base::Micros;
 use partitura_format::counted;
 
-/// Above this many jobs in a second of wall time, the eye cannot follow single ones.
+/// The highest rate at which the eye can follow single jobs, in jobs per second of wall-clock time.
 const MAX_FOLLOWED: f64 = 14.0;
 
 pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let mut shapes = card(rect, false, None);
-    // It flies into the picture.
+    // The sign of the radius makes the symbol face the centre of the picture.
     let radius = (0.3 * rect.w).copysign(sheet.size.0 / 2.0 - rect.x);
     shapes.extend(symbols::producer(rect.centre(), radius, Ink::Soft));
     sheet.layer(id, shapes);
@@ -30,12 +30,12 @@ pub(super) fn is_slow(sheet: &Sheet) -> bool {
     f64::from(sheet.world.rate()) * sheet.speed <= MAX_FOLLOWED
 }
 
-/// Whether a job that was sent then still keeps its edge live.
+/// Whether a job sent at `sent_us` is recent enough for its edge to be drawn as active.
 pub(super) fn is_recent(sheet: &Sheet, sent_us: Micros) -> bool {
     sheet.now.saturating_sub(sent_us) < 4_000_000
 }
 
-/// The width of a live edge.
+/// The width of an active edge, which grows with the send rate.
 pub(super) fn edge_width(sheet: &Sheet) -> f64 {
     (3.0 + f64::from(sheet.world.rate()).sqrt()).min(12.0)
 }

@@ -13,20 +13,20 @@ use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
 use partitura_format::{counted, seconds_down};
 
-/// A dead broker has its cross for this long. Then only its outline stays.
+/// How long a dead broker is drawn with a cross. After that, only its outline stays.
 const MOURNED_US: Micros = 60_000_000;
-/// The most failed jobs that get a ring.
+/// The maximum number of failed jobs that get a countdown ring.
 const MAX_FAILED: usize = 32;
 
-/// The places of the parts.
+/// The layout of Pulsar's brokers and BookKeeper in their row.
 struct Cluster {
     brokers: [Rect; 2],
-    /// The one that has the topic, or had it last.
+    /// The index of the broker that owns the topic, or owned it last.
     active: usize,
     bookkeeper: Rect,
-    /// Where jobs wait in the producer. Those whose send has failed are below them.
+    /// The area for the jobs that wait in the producer. Jobs whose send has failed are drawn below it.
     unsent: Rect,
-    /// Where jobs leave for the consumers.
+    /// The point at which jobs leave for the consumers.
     exit: Point,
     outage: Option<PulsarOutage>,
 }
@@ -112,7 +112,7 @@ impl Cluster {
         }
     }
 
-    /// A way from left to right that passes above a broker.
+    /// Returns a route from left to right that passes above a broker.
     fn around_broker(from: Point, broker: Rect, to: Point) -> Vec<Course> {
         let above = |x: f64| Point::new(x, broker.y - 0.25 * broker.h);
         let (left, right) = (above(broker.x), above(broker.right()));
@@ -123,7 +123,8 @@ impl Cluster {
         ]
     }
 
-    /// From the producer to the active broker. The first two courses end where jobs wait during an outage.
+    /// Returns the route from the producer to the active broker. The first two courses lead to where jobs wait during
+    /// an outage.
     fn inlet(&self, row: &Row) -> Vec<Course> {
         let at = |x: f64| Point::new(x, self.exit.y);
         let (gate, end) = (at(self.unsent.right()), at(self.brokers[self.active].x));
@@ -270,7 +271,7 @@ impl Cluster {
             .value = Some(stored);
     }
 
-    /// The jobs that wait in the producer, those whose send has failed, and the clients' wait for their next attempt.
+    /// Draws the jobs that wait in the producer, the jobs whose send has failed, and the clients' reconnect backoff.
     fn draw_producer_side(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         let Some(topic) = side.model.pulsar() else { return };
         let entry: Vec<Point> = self.inlet(row)[0].points().collect();

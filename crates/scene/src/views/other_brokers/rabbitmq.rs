@@ -1,4 +1,4 @@
-//! RabbitMQ's row: the exchange, the queue with its way for urgent jobs, the dead letters, and the consumers.
+//! RabbitMQ's row: the exchange, the queue with its shortcut for priority jobs, the dead letters, and the consumers.
 
 use super::bin::Bin;
 use super::consumers::{Deliveries, OtherSide, narrowed};
@@ -11,18 +11,18 @@ use partitura_engine::apps::systems::{OtherConsumer, RabbitMqQueueType};
 use partitura_engine::base::KeyId;
 use partitura_format::counted;
 
-/// The most tiles in the queue.
+/// The maximum number of jobs drawn in the queue.
 const MAX_QUEUED: usize = 48;
 
-/// The places of the broker's parts.
+/// The layout of RabbitMQ's exchange and queue.
 struct Broker {
     exchange: Rect,
     queue: Rect,
-    /// From the producer to the exchange.
+    /// The route from the producer to the exchange.
     inlet: Course,
-    /// From the exchange over the queue to its head.
+    /// The route of priority jobs: from the exchange over the queue to its head.
     shortcut: Course,
-    /// The key whose jobs take it.
+    /// The key whose jobs have priority and take the shortcut.
     urgent: Option<KeyId>,
 }
 
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     let bin = Bin::new(row);
     let workers = side.workers(sheet, row, bin.workers_right(row));
     let doors = bin.workers_right(row) - Worker::width(row);
-    // Prefetched jobs take their room from the queue.
+    // The tray of prefetched jobs grows at the expense of the queue.
     let longest = (0..workers.len())
         .map(|place| side.prefetched(place))
         .max()
@@ -123,7 +123,8 @@ impl Broker {
         side.add_part(sheet, self.exchange.union(&self.queue), about);
     }
 
-    /// The way of an urgent job. A lesson shows it in the steps that follow such a job.
+    /// Draws the shortcut of priority jobs. Returns `None` unless such a job is highlighted, about to be processed, or
+    /// just processed.
     fn shortcut_shapes(&self, sheet: &Sheet, row: &Row, side: &OtherSide) -> Option<[Shape; 2]> {
         let key = self.urgent.filter(|_| !sheet.playback.is_asking())?;
         let is_followed = sheet.named.iter().any(|(id, _)| id.0 == key);
@@ -176,7 +177,8 @@ impl Broker {
             .value = Some(count);
     }
 
-    /// A second queue below the head of the first one. It appears when a job comes back.
+    /// Draws the dead-letter queue below the head of the main queue. It appears once it has a job, or once a job fails
+    /// under a delivery limit.
     fn draw_dead_letters(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, has_limit: bool) {
         let mut tasks = side.model.consumers().iter().filter_map(OtherConsumer::work);
         let is_near =

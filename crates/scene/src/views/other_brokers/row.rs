@@ -1,4 +1,4 @@
-//! The row of one broker: its panel, its measures, and the tiles in it.
+//! The row of one broker: its panel, its dimensions, and the tiles in it.
 
 use super::producer;
 use crate::drawing::Sheet;
@@ -8,20 +8,20 @@ use partitura_engine::wire::WorkItem;
 use partitura_run::projections::traffic::RecordId;
 use std::collections::BTreeSet;
 
-/// From this many waiting jobs on, they are a pile.
+/// The number of waiting jobs from which they are drawn as a pile.
 pub(super) const MIN_PILE: u64 = 3;
-/// A new tile comes from the producer if its job was sent at most this long ago, in wall time.
+/// The maximum age of a job, in wall-clock time, at which its new tile still flies in from the producer.
 const NEW_US: f64 = 500_000.0;
-/// A line of narrower tiles is easier to read without letters.
+/// The minimum width of a tile with a letter. A line of narrower tiles is easier to read without letters.
 const MIN_LETTERED: f64 = 11.5;
-/// More tiles than a row can have of one job.
+/// The number of tile ids that each row reserves per job. No row has that many tiles of one job.
 const COPIES: u16 = 1_024;
 
 /// A record of the run, which each broker gets as a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Job {
     pub(super) id: RecordId,
-    /// `None` where the run does not say it any more.
+    /// The time at which the job was sent, or `None` if the run no longer knows it.
     pub(super) sent_us: Option<Micros>,
 }
 
@@ -40,37 +40,37 @@ impl From<RecordId> for Job {
     }
 }
 
-/// Which tile of a job it is.
+/// Whether a tile stands for the stored job or for a consumer's copy of it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum TileRole {
     /// The job itself. It stays in a log, and leaves a queue.
     Original,
-    /// What a consumer gets from a log, or makes of the job.
+    /// The copy that a consumer gets from a log, or the effect of the job.
     Copy,
 }
 
-/// The points that a tile has passed.
+/// The route of a tile: the points that it has passed.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Way<'p> {
-    /// From the producer into the broker.
+    /// The points from the producer into the broker.
     pub(super) entry: &'p [Point],
-    /// From there on.
+    /// The points from the broker onwards.
     pub(super) onward: &'p [Point],
 }
 
-/// The row of one broker. All measures are in CSS pixels.
+/// The row of one broker in the picture. All dimensions are in CSS pixels.
 pub(super) struct Row {
-    /// Tells its layers, tiles and movements from those of other rows.
+    /// Distinguishes the row's layers, tiles and animations from those of other rows.
     pub(super) number: u16,
     pub(super) panel: Rect,
     /// The panel below its title.
     pub(super) body: Rect,
-    /// Where jobs leave the producer.
+    /// The point at which jobs leave the producer.
     pub(super) source: Point,
     /// The height of a tile. All other sizes follow from it.
     pub(super) unit: f64,
     taken: BTreeSet<(RecordId, u16)>,
-    /// Tiles that do not travel.
+    /// The tiles that are drawn without animation.
     still: Vec<Tile>,
 }
 
@@ -110,24 +110,25 @@ impl Row {
         self.layer(sheet, "panel", shapes);
     }
 
-    /// The distance between two tiles that stand in line.
+    /// The distance between the centres of two neighbouring tiles in a line.
     pub(super) fn pitch(&self) -> f64 {
         0.88 * self.unit
     }
 
-    /// The place of a tile with that centre.
+    /// Returns the bounds of a tile centred on `centre`.
     pub(super) fn slot(&self, centre: Point) -> Rect {
         around(centre, 0.78 * self.unit, self.unit)
     }
 
-    /// The height of each of `count` lanes, and the middle of the one in that index.
+    /// Divides the row's body into `count` lanes. Returns the height of a lane, and the centre y of the lane at
+    /// `index`.
     pub(super) fn lane(&self, index: usize, count: usize) -> (f64, f64) {
         let height = self.body.h / count.max(1) as f64;
         (height, self.body.y + (index as f64 + 0.5) * height)
     }
 
-    /// A tile of a job. If a job has several in one role, they keep their identity by the order of the calls. Only
-    /// the first original has the job's name.
+    /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
+    /// the first original shows the job's name.
     pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: Way) -> Tile {
         let mut copy = role as u16;
         while !self.taken.insert((job.id, copy)) {
@@ -139,7 +140,8 @@ impl Row {
         if !producer::is_slow(sheet) {
             return tile;
         }
-        // The route of an older job has as many points, so that a sprite knows which ones it has passed.
+        // The route of an older job has as many points as that of a new one, so that a sprite knows which ones it has
+        // passed.
         let is_new = job
             .sent_us
             .is_some_and(|at_us| sheet.now.saturating_sub(at_us) as f64 <= NEW_US * sheet.speed);
@@ -148,7 +150,7 @@ impl Row {
         tile.along(entry.chain(way.onward.iter().copied()))
     }
 
-    /// Adds a tile. If jobs come too fast for the eye, only the named ones travel.
+    /// Adds a tile. If jobs come too fast for the eye, only tiles with a name are animated.
     pub(super) fn put(&mut self, sheet: &mut Sheet, tile: Tile) {
         if producer::is_slow(sheet) || tile.is_named() {
             sheet.record(tile);
@@ -157,13 +159,13 @@ impl Row {
         }
     }
 
-    /// Draws the tiles that do not travel, in front of all else in the row.
+    /// Draws the tiles that are not animated, in front of everything else in the row.
     pub(super) fn finish(self, sheet: &mut Sheet) {
         self.layer(sheet, "tiles", draw_tiles(self.still.iter()));
     }
 }
 
-/// A name, and a note behind it.
+/// Draws a title: `name` in bold, followed by `note`.
 pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Shape; 2] {
     let name = text_at(start.x, start.y, 1.12 * sheet.font, name).strong();
     let indent = name.width() + sheet.font;
@@ -171,12 +173,12 @@ pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &
     [Ink::Text.text(name), Ink::Soft.text(note)]
 }
 
-/// Whether the step, or a person, follows that job.
+/// Whether the lesson's step or the user follows the job `id`.
 pub(super) fn is_named(sheet: &Sheet, id: RecordId) -> bool {
     sheet.named.iter().any(|(other, _)| *other == id)
 }
 
-/// The ground behind jobs that have piled up.
+/// Draws the background of a pile of jobs.
 pub(super) fn pile_ground(rect: Rect, ink: Ink) -> [Shape; 2] {
     [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]
 }

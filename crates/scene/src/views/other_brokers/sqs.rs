@@ -12,7 +12,7 @@ use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_format::{counted, seconds_down};
 
-/// The most hidden jobs that are drawn without a consumer.
+/// The maximum number of hidden jobs drawn that no consumer is processing.
 const MAX_ABANDONED: usize = 6;
 
 pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
@@ -93,8 +93,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     }
 }
 
-/// The hidden jobs: those of the first `count` consumers at their centres, and those that no consumer has any more at
-/// the right of `room`. Returns what is left of it.
+/// Draws the hidden jobs. Those of the first `count` consumers go to `centre(index)`, and abandoned ones to the right
+/// end of `room`. Returns the part of `room` that is still free.
 fn draw_hidden(
     sheet: &mut Sheet,
     row: &Row,
@@ -172,7 +172,8 @@ fn draw_hidden(
     }
 }
 
-/// The outline of a job, in the ring of its visibility timeout. When that is over, the place is empty.
+/// Draws a hidden job as an outline inside the countdown ring of its visibility timeout. After the timeout, only an
+/// empty circle is drawn.
 fn hidden_job(
     sheet: &Sheet,
     key: KeyId,

@@ -1,4 +1,4 @@
-//! Jobs that lie side by side without an order. The more there are, the smaller they get.
+//! Draws an unordered set of jobs side by side. The more there are, the smaller their tiles get.
 
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
@@ -8,18 +8,18 @@ use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, text_at};
 use partitura_engine::base::Micros;
 use partitura_format::counted;
 
-/// The most tiles in a stack.
+/// The maximum number of tiles in a stack.
 pub(super) const MAX: usize = 40;
-/// A job that a broker has not taken stays in the picture for this long.
+/// How long a job that did not reach the broker stays in the picture.
 const DROPPED_US: Micros = 30_000_000;
 
-/// The places of `count` tiles, from the right of the room.
+/// Returns the bounds of `count` tiles, filling `room` from the right.
 pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
     let stack = Stack::lying(room, count as u64, 1.1 * unit);
     (0..count as u64).map(move |place| stack.place(place))
 }
 
-/// Draws up to [`MAX`] jobs. Returns the room that they take; `None` if there is no job.
+/// Draws up to [`MAX`] jobs. Returns their bounding box, or `None` if there is no job.
 pub(super) fn draw(
     sheet: &mut Sheet,
     row: &mut Row,
@@ -37,7 +37,7 @@ pub(super) fn draw(
     rects.into_iter().reduce(|all, rect| all.union(&rect))
 }
 
-/// The jobs that the broker has not taken lately, the newest first.
+/// Returns the jobs that recently failed to reach the broker, the newest first.
 pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Item = Job> {
     let dropped = side.history.dropped.iter();
     dropped

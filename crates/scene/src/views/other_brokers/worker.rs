@@ -1,4 +1,4 @@
-//! A consumer of any broker: a card with its symbol and the job in work. The ring shows how far that work is.
+//! A consumer of any broker: a card with its symbol and its current job. A ring shows the progress of that job.
 
 use super::row::Row;
 use partitura_draw::symbols::{Consumer, Mood, card};
@@ -11,24 +11,24 @@ pub(super) enum WorkerState {
     Usual,
     /// The consumer needs more time for a job than the others.
     Slow,
-    /// The consumer is frozen, or hangs.
+    /// The consumer is paused or hangs.
     Stuck,
-    /// The consumer was closed in good order.
+    /// The consumer was closed cleanly.
     Closed,
     Down,
 }
 
-/// One consumer at its place.
+/// A consumer's card in the picture, with its bounds and its state.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Worker {
     pub(super) rect: Rect,
     pub(super) state: WorkerState,
-    /// The share of its job that is done, from 0 to 1; `None` while it is idle.
+    /// The fraction of the current job that is done, from 0 to 1, or `None` while the consumer is idle.
     pub(super) progress: Option<f64>,
 }
 
 impl Worker {
-    /// The card of the consumer in that place, which ends at `right`.
+    /// Returns the bounds of the card of the consumer at index `place` of `count`. The card's right edge is at `right`.
     pub(super) fn card(row: &Row, place: usize, count: usize, right: f64) -> Rect {
         let ((height, y), width) = (row.lane(place, count), Self::width(row));
         around(
@@ -42,12 +42,12 @@ impl Worker {
         2.6 * row.unit
     }
 
-    /// Where jobs reach it.
+    /// The point at which jobs enter the consumer's card.
     pub(super) fn door(&self) -> Point {
         Point::new(self.rect.x, self.rect.centre().y)
     }
 
-    /// The place of the job in work.
+    /// The bounds of the tile of the consumer's current job.
     pub(super) fn desk(&self, row: &Row) -> Rect {
         row.slot(Point::new(self.rect.x + 0.7 * row.unit, self.rect.centre().y))
     }
@@ -70,7 +70,7 @@ impl Worker {
         shapes
     }
 
-    /// The end of a sentence that begins with its name.
+    /// Describes the consumer's state as a phrase to follow its name, such as `is idle`.
     pub(super) fn words(&self) -> &'static str {
         match self.state {
             WorkerState::Usual if self.progress.is_some() => "works on a job",
@@ -83,7 +83,7 @@ impl Worker {
     }
 }
 
-/// The share of the time between two moments that has passed, from 0 to 1.
+/// Returns the fraction of the time from `since_us` to `until_us` that has passed, from 0 to 1.
 pub(super) fn share_passed(since_us: Micros, until_us: Micros, now: Micros) -> f64 {
     (now.saturating_sub(since_us) as f64 / until_us.saturating_sub(since_us).max(1) as f64).min(1.0)
 }

@@ -1,4 +1,5 @@
-//! Kafka Connect, between the database's log and the topic. It has a reading head, and a flag at its stored position.
+//! Draws Kafka Connect between the database's log and the topic, with a pointer at its read position and a flag at its
+//! stored position.
 
 use super::layout::Layout;
 use super::model::Model;
@@ -10,7 +11,7 @@ use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
 use partitura_format::grouped;
 
-/// Its number for [`Sheet::ease`]. The columns have the first ones.
+/// The id of Kafka Connect for [`Sheet::ease`]. The columns use the lowest ids.
 const PART: u32 = 100;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -32,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
     let stored = sheet.ease(PART, "stored", position(model, layout, model.stored));
     let size = (0.6 * layout.pitch).min(1.2 * font);
-    // It stands outside the card, because it outlasts the process.
+    // The flag is outside the card, because the stored position outlives the process.
     let foot = Point::new(middle.x + (0.3 * clear).min(clear - 0.6 * size), stored);
     shapes.extend(flag(layout.log_x(), foot, size));
     let label = text_at(rect.x + 4.0, stored, (font - 2.0).max(10.0), "stored");
@@ -54,7 +55,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.part("connect", rect, sentence(model, connect), menu);
 }
 
-/// A plug below the name. The left half of the card is for the label of the flag.
+/// Draws a plug below Connect's name. The left half of the card stays free for the label of the stored position.
 fn symbol(card: Rect, font: f64, is_down: bool) -> Shape {
     let size = (0.17 * card.w).min(1.4 * font);
     let y = (card.y + 3.1 * font).min(card.bottom() - 0.6 * size - 2.0);
@@ -65,7 +66,7 @@ fn symbol(card: Rect, font: f64, is_down: bool) -> Shape {
         .path(plug(Point::new(card.x + 0.72 * card.w, y), size))
 }
 
-/// The height between the entry with that log sequence number and the one before it.
+/// Returns the y between the log entry with the sequence number `lsn` and the entry before it.
 fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
     let later = model
         .lines
@@ -76,8 +77,8 @@ fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
     layout.y(line) - layout.pitch / 2.0
 }
 
-/// An arrow from the log to the topic for each event that Connect has read. That of the last one is live for a moment.
-/// In a sample of a fast stream, all are live.
+/// Draws an arrow from the log to the topic for each event that Connect has read. The last one is briefly drawn as
+/// active, and all are if the lines are a sample of a fast stream.
 fn passages(sheet: &Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     let is_live = model.requests.captured_us.is_some_and(|at_us| model.is_recent(at_us));
     let mut shapes = Vec::new();
@@ -99,7 +100,7 @@ fn passages(sheet: &Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     shapes
 }
 
-/// A flag on a line across the log.
+/// Draws the flag for Connect's stored position, on a line across the log.
 fn flag(log_x: f64, foot: Point, size: f64) -> [Shape; 2] {
     let top = foot.y - 1.2 * size;
     let pole = PathData::lines(&[(log_x - 5.0, foot.y), (foot.x, foot.y), (foot.x, top)]);
@@ -114,7 +115,7 @@ fn flag(log_x: f64, foot: Point, size: f64) -> [Shape; 2] {
     ]
 }
 
-/// An arm from Connect that points at the log.
+/// Draws a pointer from Connect to its read position in the log.
 fn head(log_x: f64, from: Point, size: f64) -> [Shape; 2] {
     let (y, back) = (from.y, log_x + 2.0 + 1.6 * size);
     let point = PathData::lines(&[(log_x + 2.0, y), (back, y - size), (back, y + size)]);

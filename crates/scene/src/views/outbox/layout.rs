@@ -1,36 +1,37 @@
-//! The columns and the rows. A column is as wide as its tiles: one, or two side by side.
+//! The layout of the picture *Outbox*, in columns and rows. A column is as wide as its tiles: one, or two side by side.
 
 use super::model::Model;
 use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
 
 const MARGIN: f64 = 7.0;
-/// The least distance from one line to the next.
+/// The minimum distance from one line to the next.
 const MIN_PITCH: f64 = 19.0;
 const MAX_LINES: usize = 10;
-/// With fewer lines, they get no higher.
+/// The height is divided among at least this many lines, so that a few lines do not grow too tall.
 const FEWEST_LINES: usize = 6;
-/// The room between two tiles of a line.
+/// The gap between two tiles of a line.
 const TILE_GAP: f64 = 6.0;
 
 pub(super) struct Layout {
     pub(super) service: Rect,
     pub(super) database: Rect,
-    /// The room between the database and the topic.
+    /// The space between the database and the topic.
     pub(super) middle: Rect,
     pub(super) topic: Rect,
     pub(super) groups: Vec<Rect>,
-    /// Where the first line begins.
+    /// The y at which the first line begins.
     pub(super) top: f64,
     pub(super) pitch: f64,
-    /// The room between the edge of a column and its tiles.
+    /// The space between the edge of a column and its tiles.
     pub(super) padding: f64,
-    /// The room for the lock of a transaction, and that for the log, in the database. 0 without an outbox.
+    /// The width of each of the database's two side strips: one for the transactions' padlocks, one for the log. 0
+    /// without an outbox.
     pub(super) strip: f64,
     tile_width: f64,
 }
 
-/// The heights that do not depend on the run.
+/// The vertical dimensions of the layout, which do not depend on the run.
 struct Bands {
     service: f64,
     columns: f64,
@@ -54,7 +55,7 @@ impl Bands {
 }
 
 impl Layout {
-    /// The lines that have room.
+    /// Returns the number of lines that fit into the picture.
     pub(super) fn max_lines(sheet: &Sheet) -> usize {
         let bands = Bands::new(sheet);
         (((bands.end - bands.lines) / MIN_PITCH) as usize).clamp(1, MAX_LINES)
@@ -78,7 +79,7 @@ impl Layout {
         let sides = 2.0 * tiles.len() as f64;
         let free = width - fixed - sides * padding - (0.19 * width).max(62.0);
         let tile_width = (free / all).clamp(4.0, (0.13 * width).max(72.0));
-        // The room that is left goes half to the middle, and half to the columns.
+        // Half of the remaining width goes to the middle, and half to the columns.
         let padding = padding + (free - all * tile_width).max(0.0) / 2.0 / sides;
         let middle = width - fixed - sides * padding - all * tile_width;
         let frame = |tiles: f64| 2.0 * padding + (tiles - 1.0) * TILE_GAP;
@@ -95,7 +96,7 @@ impl Layout {
         let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
         let service_width = (0.15 * width).max(92.0);
         let lines = model.lines.len().max(FEWEST_LINES.min(Self::max_lines(sheet)));
-        // A step of the pitch is too small to be eased.
+        // A change of the pitch is too small for easing, so it is scaled by 100.
         let pitch = sheet.ease(0, "pitch", 100.0 * (bands.end - bands.lines) / lines as f64) / 100.0;
         Self {
             service: Rect::new(
@@ -116,12 +117,12 @@ impl Layout {
         }
     }
 
-    /// The height of the middle of a line, from 0.
+    /// Returns the centre y of the line with the index `line`.
     pub(super) fn y(&self, line: usize) -> f64 {
         self.top + (line as f64 + 0.5) * self.pitch
     }
 
-    /// The first or the second tile of a line in a column.
+    /// Returns the bounds of a line's first or second tile in a column.
     pub(super) fn cell(&self, column: Rect, line: usize, is_second: bool) -> Rect {
         let before = if is_second { self.tile_width + TILE_GAP } else { 0.0 };
         let height = (0.66 * self.pitch).clamp(13.0, 40.0);
@@ -129,18 +130,19 @@ impl Layout {
         Rect::new(x, self.y(line) - height / 2.0, self.tile_width, height)
     }
 
-    /// The row of a line, or its event in the outbox table.
+    /// Returns the bounds of a line's database row, or of its event in the outbox table if `is_outbox` is set.
     pub(super) fn table_cell(&self, line: usize, is_outbox: bool) -> Rect {
         let (x, w) = (self.database.x + self.strip, self.database.w - self.strip);
         self.cell(Rect { x, w, ..self.database }, line, is_outbox)
     }
 
-    /// The place of the database's log.
+    /// The x of the database's log.
     pub(super) fn log_x(&self) -> f64 {
         self.database.right() - 0.5 * (self.strip + self.padding) + 2.0
     }
 
-    /// The corners of the way from the service to the top of the database, or to that of the topic.
+    /// Returns the corners of the route from the service to the top of the database, or of the topic if `is_to_topic`
+    /// is set.
     pub(super) fn way(&self, is_to_topic: bool) -> [Point; 3] {
         let (service, clear) = (self.service, 16.0);
         let (from, to) = if is_to_topic {

@@ -1,11 +1,11 @@
-//! One request, with all that has become of it.
+//! One request to the service, with its database row, its events and their effects.
 
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_format::{capitalised, ordinal};
 use partitura_run::projections::requests::Request;
 
-/// What a request lacks.
+/// A mismatch between a request's database row and its event in the topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Gap {
     /// The request's row has no event, and none will come.
@@ -16,26 +16,26 @@ pub(super) enum Gap {
     Waits,
 }
 
-/// The tiles of one request.
+/// Identifies one of a request's tiles: its row, its outbox entry, an event or an effect.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Place {
     Row,
     Outbox,
-    /// The request's first event in the topic, or a repeated one.
+    /// The request's event in the topic. The flag is `true` for a duplicate.
     Event(bool),
-    /// The same for its effects, in the group at that place in the picture.
+    /// The request's effect in the group with this column index. The flag is `true` for a duplicate.
     Effect(u16, bool),
 }
 
 #[derive(Debug, Clone)]
 pub(super) struct Line<'r> {
     pub(super) request: &'r Request,
-    /// The log sequence number of its event in the outbox table.
+    /// The log sequence number of the request's event in the outbox table.
     pub(super) lsn: Option<u32>,
-    /// How often its event is in the topic.
+    /// The number of times that the request's event is in the topic.
     pub(super) events: usize,
     pub(super) gap: Option<Gap>,
-    /// Whether requests before it are left out, though an older one is shown.
+    /// Whether requests are left out between the previous line and this one.
     pub(super) follows_cut: bool,
 }
 
@@ -44,7 +44,7 @@ impl Line<'_> {
         matches!(self.gap, Some(Gap::NoEvent | Gap::NoRow))
     }
 
-    /// `Anna`, or `Anna 2` for her second request.
+    /// Returns the request's label: its key, such as `Anna`, with an ordinal from the key's second request on.
     pub(super) fn name(&self, sheet: &Sheet) -> String {
         let (subject, sequence) = self.request.id;
         let key = capitalised(sheet.shown.palette.text(subject));
@@ -55,7 +55,8 @@ impl Line<'_> {
         }
     }
 
-    /// One of its tiles. A lesson's label stands only at the first write, so that it is there once.
+    /// Creates one of the request's tiles. Only the row, or the first event if there is no row, shows the lesson's
+    /// label, so that it appears once.
     pub(super) fn tile(&self, sheet: &Sheet, place: Place, rect: Rect) -> Tile {
         let copy = match place {
             Place::Row => 0,

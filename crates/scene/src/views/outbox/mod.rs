@@ -1,5 +1,5 @@
 //! The picture *Outbox*: each row of the service's database beside its event in the topic, and beside the effect that
-//! the event has had. So a missing partner is a hole, and a repeated event is a twin.
+//! the event has had. A missing row or event shows as a hole, and a duplicate event as a second tile.
 //!
 //! A [`Line`](line::Line) is one request. `layout` has the columns and the rows, and the other files draw on them.
 

@@ -1,4 +1,4 @@
-//! What the picture shows at one moment.
+//! The data of the picture *Outbox* at one moment.
 
 use super::line::{Gap, Line};
 use crate::drawing::Sheet;
@@ -11,20 +11,20 @@ use partitura_run::projections::requests::{Request, Requests};
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort;
 
-/// The groups that have a column.
+/// The maximum number of groups that get a column.
 const MAX_GROUPS: usize = 2;
-/// The holes that stay in view when newer requests need the room.
+/// The maximum number of requests with a missing row or event that stay in view when newer requests need the space.
 const MAX_KEPT_HOLES: usize = 3;
-/// An edge is live for this long after a record has passed.
+/// How long an edge is drawn as active after a record has passed.
 const LIVE_US: Micros = 1_200_000;
 
 pub(super) struct Model<'r> {
     /// The service's topic.
     pub(super) topic: Focus<'r>,
     pub(super) requests: &'r Requests,
-    /// Where the service writes for its next request.
+    /// Where and in which order the service writes for its next request.
     pub(super) writes: ServiceWrites,
-    /// The oldest first.
+    /// The requests that are shown, the oldest first.
     pub(super) lines: Vec<Line<'r>>,
     /// Whether requests come so fast that the lines are a sample, and their tiles do not travel.
     pub(super) is_too_fast: bool,
@@ -37,7 +37,7 @@ pub(super) struct Model<'r> {
 }
 
 impl<'r> Model<'r> {
-    /// `None` without a service or its database.
+    /// Builds the model with at most `max_lines` lines. Returns `None` if the run has no service or no database.
     pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
         let (world, requests) = (sheet.run.world(), &sheet.run.projections().requests);
         let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
@@ -69,7 +69,7 @@ impl<'r> Model<'r> {
         Some(model)
     }
 
-    /// `events` is sorted.
+    /// Builds the line of a request. `events` has the ids of the topic's last events, and must be sorted.
     fn line(&self, request: &'r Request, service: &Service, database: &Database, events: &[RecordId]) -> Line<'r> {
         let (id, writes) = (request.id, service.writes_at(request.taken_us));
         let mut entries = database.outbox().enumerate().rev().take(Requests::KEPT);
@@ -94,7 +94,7 @@ impl<'r> Model<'r> {
         }
     }
 
-    /// The points that a new tile passes.
+    /// Returns `points` as the route of a new tile, or no route if requests come too fast to animate.
     pub(super) fn route(&self, points: &[Point]) -> Vec<Point> {
         if self.is_too_fast { Vec::new() } else { points.to_vec() }
     }
@@ -108,7 +108,7 @@ impl<'r> Model<'r> {
         self.topic.connect().is_some()
     }
 
-    /// Whether something that happened at that moment still makes its edge live.
+    /// Whether `at_us` is recent enough for an edge that was used then to be drawn as active.
     pub(super) fn is_recent(&self, at_us: Micros) -> bool {
         self.topic.now() < at_us + LIVE_US
     }
@@ -122,7 +122,8 @@ impl<'r> Model<'r> {
     }
 }
 
-/// The newest holes, and one of each `stride` of the newest lines.
+/// Picks at most `most` lines to show: the newest with a missing row or event, then every `stride`-th line from the
+/// newest.
 fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
     let holes = (0..all.len()).rev().filter(|index| all[*index].has_hole());
     let mut places: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();

@@ -1,4 +1,4 @@
-//! The service, and the one or two ways of its writes.
+//! Draws the service, with an arrow for each of its one or two writes.
 
 use super::layout::Layout;
 use super::model::Model;
@@ -9,7 +9,7 @@ use partitura_draw::{Ink, PathData, Point, Shape, between, symbols, text_at};
 use partitura_engine::base::{ServiceWrites, System};
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
-    // Each way says whether it leads to the topic.
+    // The writes in their order: `true` for the topic, `false` for the database.
     let (ways, about): (&[bool], _) = match model.writes {
         ServiceWrites::DatabaseFirst => (&[false, true], "writes the row, and then the event"),
         ServiceWrites::KafkaFirst => (&[true, false], "writes the event, and then the row"),

@@ -21,7 +21,7 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
         let cell = layout.table_cell(0, is_outbox);
         let top = layout.top - 1.4 * font;
-        // It has no ground of its own, whose corners would spoil the cylinder.
+        // The table has no background, because its corners would stick out of the cylinder.
         let table = Rect::new(cell.x - 2.0, top, cell.w + 4.0, side.bottom() - top);
         let rule = PathData::lines(&[(table.x, layout.top), (table.right(), layout.top)]);
         shapes.push(Ink::Edge.stroke(1.0).path(rule));
@@ -95,7 +95,7 @@ fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
     vec![half(from), half(to)]
 }
 
-/// A frame with a lock, around a row and its event.
+/// Draws a transaction as a frame with a padlock, around a row and its outbox event.
 fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
     let height = (both.h + 9.0).min(layout.pitch - 3.5).max(both.h + 3.0);
     let frame = Rect::new(
@@ -111,7 +111,8 @@ fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
     shapes
 }
 
-/// A dot for each entry. The database must keep those after Connect's stored position, and they are filled.
+/// Draws a dot for each entry of the database's log. The dots from Connect's stored position on are filled, because the
+/// database must keep those entries.
 fn log(model: &Model, layout: &Layout) -> Vec<Shape> {
     let entry = |(index, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(index)), line.lsn?));
     let radius = (0.2 * layout.strip).max(2.5);

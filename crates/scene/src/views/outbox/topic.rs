@@ -106,7 +106,7 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("events", shapes);
 }
 
-/// Adds the tiles of a line in a group, and returns the shapes behind them.
+/// Adds the tiles of a request's effects in the group at `column`, and returns the shapes behind them.
 fn effects(
     sheet: &mut Sheet,
     model: &Model,
@@ -146,20 +146,20 @@ fn effects(
     ]
 }
 
-/// The place of a tile that is missing.
+/// Draws a crossed-out slot for a missing row or event.
 pub(super) fn hole(cell: Rect) -> Vec<Shape> {
     let mut shapes = vec![Ink::Paper.fill().record(cell), symbols::empty_places([cell], Ink::Bad)];
     shapes.extend(cross_symbol(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
     shapes
 }
 
-/// A band behind a whole line, from its row to its effects.
+/// Draws a red band behind a whole line, from its row to its effects.
 fn across(layout: &Layout, index: usize, width: f64) -> Shape {
     let band = Rect::new(1.0, layout.y(index) - layout.pitch / 2.0, width - 2.0, layout.pitch);
     Ink::Bad.fill().faded(0.14).rect(band, 6.0)
 }
 
-/// A shield with a tick: a repeat had no effect.
+/// Draws a shield with a tick, which means that a duplicate had no effect.
 fn shield(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let mut outline = PathData::lines(&[

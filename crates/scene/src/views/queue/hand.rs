@@ -4,23 +4,23 @@ use crate::palette::RecordMark;
 use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 
-/// Maximum number of workers in a band.
+/// The maximum number of workers in one section of the view.
 pub const HANDS: usize = 12;
 
-/// One worker, consumer or member.
+/// A worker of the work queue, a consumer of the group, or a member of a share group.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct Hand {
-    /// The id of its node.
     pub node: NodeId,
-    /// The state of its process and its work.
+    /// The state of the worker's process and of its work.
     pub status: ProcessStatus,
-    /// A short text about its records or partitions.
+    /// A short text about the worker's records or partitions.
     pub note: String,
     /// The current message and its delivery count, if known.
     pub has: Option<(RecordMark, u32)>,
 }
 
-/// Number of processes that are not down, and total number.
+/// Returns the number of workers that are not down, and the total number.
 #[must_use]
 pub fn running(hands: &[Hand]) -> (usize, usize) {
     let up = hands.iter().filter(|hand| !hand.status.is_gone());

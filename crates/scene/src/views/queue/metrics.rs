@@ -51,7 +51,7 @@ fn plain(text: &str, note: &str) -> QueueMetric {
     }
 }
 
-/// The remaining time, or `otherwise` if none is left.
+/// Formats the remaining time, or returns `otherwise` if none is left.
 fn until(left_us: Micros, otherwise: String) -> String {
     match left_us {
         0 => otherwise,
@@ -222,7 +222,7 @@ impl QueueMetricRow {
     }
 }
 
-/// Summarises the view in one sentence.
+/// Summarises the view in a few sentences.
 #[must_use]
 pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> String {
     let mut words = String::new();

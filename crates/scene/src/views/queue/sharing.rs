@@ -1,4 +1,4 @@
-//! The band of a share group (KIP-932), with the state of each record.
+//! The section of the view *Queue* for a share group (KIP-932), with the state of each record.
 
 use super::hand::Hand;
 use super::work::delivered;
@@ -47,7 +47,7 @@ pub struct ShareRow {
 /// A record with its state in the group.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ShareCell {
-    /// The letter and colour of its key.
+    /// The letter and colour of the record's key.
     pub tile: RecordMark,
     /// The record's offset.
     pub offset: Offset,
@@ -74,14 +74,14 @@ pub enum ShareDoes {
 
 /// Maximum number of records shown per partition.
 pub const CELLS: usize = 24;
-/// Number of these records before the start offset.
+/// The number of finished records shown before the share-partition start offset.
 pub const PASSED: u64 = 4;
 /// Maximum number of partitions shown per group.
 pub const ROWS: usize = 6;
 /// Maximum number of groups shown.
 pub const GROUPS: usize = 3;
 
-/// The bands of the run's share groups, at most [`GROUPS`].
+/// Returns a section for each of the run's share groups, at most [`GROUPS`].
 #[must_use]
 pub fn bands(world: Focus, palette: &Palette) -> Vec<ShareBand> {
     let groups = world.share_groups();

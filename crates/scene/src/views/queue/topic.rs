@@ -1,4 +1,4 @@
-//! The band of the topic: the last records of each partition and the progress of each group.
+//! The section of the view *Queue* for the topic: the last records of each partition and the progress of each group.
 
 use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
@@ -15,8 +15,8 @@ use partitura_run::symptom::Symptoms;
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]
+#[allow(missing_docs)] // Plain data.
 pub struct TopicBand {
-    /// The topic's name.
     pub topic: String,
     /// Number of records in the log.
     pub kept: u64,
@@ -28,7 +28,7 @@ pub struct TopicBand {
     pub groups: Vec<(String, u64)>,
     /// The consumers of the shown group.
     pub hands: Vec<Hand>,
-    /// What is wrong now, beside the title and in the rows.
+    /// The marks for the current symptoms, beside the title and in the rows.
     pub marks: TopicMarks,
     /// Lag of the shown group in partitions without a running owner.
     pub held: u64,
@@ -165,7 +165,7 @@ fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset
         committed,
         position,
         owner,
-        // Without a leader, Kafka's tools know no lag. The records are there all the same.
+        // Without a leader, Kafka's tools report no lag, but the records are still there.
         lag: part
             .filter(|part| part.end.is_some())
             .map_or(end.saturating_sub(committed), |part| part.lag),

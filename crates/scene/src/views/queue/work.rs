@@ -1,4 +1,4 @@
-//! The band of the plain work queue.
+//! The section of the view *Queue* for the plain work queue.
 
 use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
@@ -15,7 +15,7 @@ pub struct WorkBand {
     pub next: Vec<Queued>,
     /// Number of available messages.
     pub ready: u64,
-    /// Messages that workers have received. The one whose visibility timeout ends first comes first.
+    /// The messages that workers have received, ordered by the end of their visibility timeout.
     pub held: Vec<Held>,
     /// Number of received messages that are not acknowledged yet.
     pub in_flight: u64,

@@ -1,8 +1,8 @@
-//! Short texts beside things that move. Each takes a free place, or is left out.
+//! Places short labels beside moving shapes. Each label takes a free position, or is left out.
 
 use partitura_draw::{Ink, Label, Point, Rect, Shape, around, between};
 
-/// The texts of one picture. An earlier one keeps its place.
+/// Places the labels of one picture without overlap. Labels that are added earlier have priority.
 #[derive(Default)]
 pub(super) struct Captions {
     taken: Vec<Rect>,
@@ -10,7 +10,7 @@ pub(super) struct Captions {
 }
 
 impl Captions {
-    /// Keeps all later texts out of that place.
+    /// Keeps all later labels out of `rect`.
     pub(super) fn avoid(&mut self, rect: Rect) {
         self.taken.push(rect);
     }
@@ -22,8 +22,8 @@ impl Captions {
         self.taken.extend((0..=PIECES).map(dot));
     }
 
-    /// Adds a label in the first of the rows that has room for it, as near to its own `x` as it can be. The label
-    /// is made for a row at 0.
+    /// Adds `label` in the first of `rows` that has space for it, as near to its own `x` as possible. The label's `y`
+    /// is relative to the row.
     pub(super) fn add_near(&mut self, ink: Ink, edges: (f64, f64), label: &Label, rows: &[f64]) {
         let shifts = || (0..24).map(|step: i32| f64::from((step + 1) / 2) * if step % 2 == 0 { 12.0 } else { -12.0 });
         let places = rows
@@ -32,7 +32,8 @@ impl Captions {
         self.add(ink, edges, places.map(|(x, y)| label.clone().at(x, y)));
     }
 
-    /// Adds the first of the labels that is free when it is moved between `left` and `right`.
+    /// Adds the first of `labels` that overlaps nothing once it is moved to lie between `left` and `right`. Adds none
+    /// if all overlap.
     pub(super) fn add(&mut self, ink: Ink, (left, right): (f64, f64), labels: impl IntoIterator<Item = Label>) {
         let within = |label: Label| {
             let mut label = label.fit(right - left);

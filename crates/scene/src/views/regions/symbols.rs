@@ -1,4 +1,4 @@
-//! The small pictures that say what a part of a region is.
+//! The symbols for the parts of a region.
 
 use partitura_draw::symbols::{Consumer, Mood, card};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
@@ -30,7 +30,7 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
     shapes
 }
 
-/// The size of a client's card that is at most that high.
+/// Returns the width and the height of a client's card, given the available `height`.
 pub(super) fn client_size(font: f64, height: f64) -> (f64, f64) {
     let height = height.clamp(24.0, 3.1 * font);
     (0.8 * height + 5.6 * font, height)

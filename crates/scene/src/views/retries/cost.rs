@@ -1,4 +1,4 @@
-//! What the policy has cost in this run, in numbers, and the runs that it can be compared with.
+//! The cost of the failure policy in this run, and the runs with other policies to compare it with.
 
 use super::standing::StandRow;
 use crate::panel::result::Trial;
@@ -10,20 +10,20 @@ use partitura_engine::trace::DeliveryOutcome;
 use partitura_format::{grouped, seconds_down};
 use partitura_run::Run;
 
-/// One metric.
+/// One metric for the cost of a failure policy.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Cost {
-    /// A short word, for tests.
+    /// A short id for tests.
     pub id: &'static str,
-    /// What is counted.
+    /// The label of the metric.
     pub name: &'static str,
-    /// What that means.
+    /// A short explanation of what is counted.
     pub about: String,
-    /// How many.
+    /// The value of the metric.
     pub count: u64,
 }
 
-/// The metrics of that run so far.
+/// Returns the costs of the failure policy in `run` so far.
 #[must_use]
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
     let (world, tally, failed) = (run.focus(), &run.projections().retries, &retries.counters);
@@ -85,7 +85,8 @@ fn again_text(repeated: u64, ignored: u64) -> String {
     }
 }
 
-/// The same run with the other policies.
+/// Returns trials that repeat the run with each other failure policy. With retry topics, one more trial toggles whether
+/// order is kept.
 #[must_use]
 pub fn trials(run: &Run) -> Vec<Trial> {
     let application = &run.focus().group().application;

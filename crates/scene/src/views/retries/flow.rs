@@ -10,47 +10,47 @@ use partitura_run::Run;
 use partitura_run::projections::failed_records::{FailedRecords, FailureCounts};
 use tiny_sort::stable::{sort, sort_by_key};
 
-/// Which of the topics a column stands for.
+/// The kind of topic that a column shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ColumnKind {
     /// The topic that the producers write to.
     #[default]
     Main,
-    /// By its number, from 1.
+    /// A retry topic, numbered from 1.
     Tier(u8),
-    /// The topic of the records that are given up.
+    /// The dead-letter topic.
     DeadLetters,
 }
 
-/// A topic.
+/// The column of one topic in the *Retries* view.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct TopicColumn {
-    /// Decides its style and its place.
+    /// The kind of topic, which decides the column's style and position.
     pub of: ColumnKind,
     /// The name of the topic: `orders-retry-1`.
     pub topic: String,
-    /// What happens there.
+    /// A caption that says what the topic is for: `the first attempt`.
     pub about: String,
-    /// The records that came from the column before.
+    /// The arrow from the previous column; `None` for the main topic.
     pub arrow: Option<Arrow>,
-    /// Records that wait there. In the main topic, these are the records that the group has not processed yet.
+    /// The number of records that wait in the topic. For the main topic, this is the group's lag.
     pub waiting: u64,
-    /// The first of them, by due time.
+    /// The first waiting records, at most `CELLS`. Those of a retry topic are sorted by due time.
     pub cells: Vec<Waiting>,
-    /// The next due record, the age of the oldest failure, and paused partitions.
+    /// Label and value pairs, such as the next due time, the age of the oldest failure and the paused partitions.
     pub facts: Vec<(String, String)>,
-    /// What happened to the other records.
+    /// The counts of records that were processed, skipped or redriven from this topic.
     pub ends: Vec<ColumnExit>,
 }
 
 /// The records that have gone from one column to the next, since the start of the run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Arrow {
-    /// Forwarded after a failure.
+    /// The number of records forwarded after a failure.
     pub failed: u64,
-    /// The word for that.
+    /// The label of the `failed` count: `failed again`, `given up`.
     pub words: &'static str,
-    /// Forwarded to keep the order of their key.
+    /// The number of records forwarded without a failure, to keep the order of their key.
     pub followed: u64,
 }
 
@@ -59,18 +59,18 @@ pub struct Arrow {
 pub struct Waiting {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// The record's place, and when it is due.
+    /// The record's name, partition and offset, and its state, such as when it is due.
     pub words: String,
-    /// The record's delay is over, or it is on its way back to the main topic.
+    /// Whether the record's delay is over, or the record is being redriven to the main topic.
     pub is_due: bool,
 }
 
-/// A way out of a column.
+/// One outcome of the records in a column, with its count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ColumnExit {
-    /// For tests.
+    /// An identifier for tests.
     pub id: &'static str,
-    /// What happened to them: `processed`, `sent back`.
+    /// The label of the outcome: `processed`, `sent back`.
     pub words: &'static str,
     /// Number of records since the start of the run.
     pub count: u64,
@@ -78,7 +78,7 @@ pub struct ColumnExit {
     pub is_good: bool,
 }
 
-/// Most cells of a column.
+/// The maximum number of records that a column shows.
 pub const CELLS: usize = 20;
 
 struct FlowFacts<'a> {
@@ -89,7 +89,8 @@ struct FlowFacts<'a> {
     tally: &'a FailedRecords,
 }
 
-/// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
+/// Returns the columns from left to right: the main topic, each retry topic, and the dead-letter topic if the
+/// application has one.
 pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
     let tally = &run.projections().retries;
     let facts = FlowFacts {
@@ -156,7 +157,7 @@ impl FlowFacts<'_> {
         ]
     }
 
-    /// The age of the first failure.
+    /// Returns a label and the time since the earliest failure among `failed`, or `None` if `failed` is empty.
     fn oldest(&self, failed: &[&FailedView]) -> Option<(String, String)> {
         let first_us = failed.iter().map(|failed| failed.headers.first_failed_us).min()?;
         Some(("oldest".to_owned(), seconds_down(self.now().saturating_sub(first_us))))
@@ -224,7 +225,7 @@ impl FlowFacts<'_> {
         }
     }
 
-    /// The paused partitions of that topic. The first to resume is first.
+    /// Lists up to three paused partitions of `topic`, the first to resume first, and counts the rest.
     fn pauses(&self, topic: &str) -> Vec<(String, String)> {
         let Some(topic) = topic_named(self.run, topic) else {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! One record through all its topics.
+//! Follows one record through the main topic, the retry topics and the dead-letter topic.
 
 use super::standing::failure_text;
 use crate::palette::{Palette, RecordMark};
@@ -11,50 +11,50 @@ use partitura_format::{clock_ms, seconds_down, time_exact};
 use partitura_run::history::Mark;
 use partitura_run::{RecordName, Run};
 
-/// The way of the chosen record.
+/// The history of the record that the user follows.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// Where it is now, or how it ended: `on its way`.
+    /// The record's current state or final outcome: `on its way`.
     pub state: String,
-    /// Each offset that it has had, the first one first.
+    /// Each partition and offset at which the record was stored, the oldest first.
     pub places: Vec<RecordPlace>,
-    /// The headers that it has now.
+    /// The record's current retry headers, as name and value.
     pub headers: Vec<(&'static str, String)>,
-    /// Partition and offset of the dead letter, unless it is on its way back.
+    /// The record's partition and offset in the dead-letter topic; `None` if it is not there or is being redriven.
     pub dead_letter: Option<(u16, Offset)>,
 }
 
-/// A place of the record.
+/// A topic, partition and offset at which the followed record was stored.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordPlace {
-    /// `orders-retry-1`.
+    /// The name of the topic: `orders-retry-1`.
     pub topic: String,
-    /// `P1 @ 7`.
+    /// The partition and offset as text: `P1 @ 7`.
     pub spot: String,
-    /// What happened to it there, beginning with its arrival.
+    /// The events of the record at this offset, beginning with its arrival.
     pub lines: Vec<RecordEvent>,
 }
 
-/// An event at that place.
+/// An event in the history of the followed record.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordEvent {
-    /// In virtual time.
+    /// The virtual time of the event.
     pub at_us: Micros,
     /// The event in a few words, with the consumer in front.
     pub what: String,
-    /// An explanation.
+    /// An explanation of the event, or an empty string.
     pub about: &'static str,
-    /// The name of the error, for a failed attempt.
+    /// The name of the error, for a failed attempt or a failed write to the next topic.
     pub error: Option<&'static str>,
-    /// CSS class.
+    /// The CSS class that colours the event: `ok`, `warn`, `bad` or empty.
     pub tone: &'static str,
     /// The event whose causes *Why* shows.
     pub event: EventId,
 }
 
-/// The events of that record; `None` if the run does not know it.
+/// Returns the key and the events of the named record, or `None` if the run has no events for it.
 pub fn journey(run: &Run, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)> {
     let world = run.focus();
     let subject = world.dictionary().find_key(&name.subject)?;
@@ -62,7 +62,7 @@ pub fn journey(run: &Run, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)
     (!steps.is_empty()).then(|| (subject, steps.to_vec()))
 }
 
-/// `None` before the first failure, and if the record is forgotten.
+/// Returns the history of the named record. `None` before its first failure, or if the run no longer tracks it.
 pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<Followed> {
     let (subject, steps) = journey(run, name)?;
     let here = |failed: &&FailedView| failed.subject == subject && failed.sequence == name.sequence;
@@ -110,7 +110,7 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
     }
 }
 
-/// Events at one place are together.
+/// Groups the steps by partition and offset.
 fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
     let names = run.world().names();
     let mut places: Vec<((PartitionId, Offset), RecordPlace)> = Vec::new();
@@ -188,7 +188,7 @@ fn delay_text(us: Micros) -> String {
     }
 }
 
-/// The headers with the names that the application writes.
+/// Returns the retry headers as name and value, with the names that the application writes.
 fn table(headers: &RetryHeaders, topic: &str) -> Vec<(&'static str, String)> {
     vec![
         ("retry-attempt", headers.attempt.to_string()),
@@ -203,7 +203,7 @@ fn table(headers: &RetryHeaders, topic: &str) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// A mark for each turn, in the order of time.
+/// Returns a timeline mark for each turning point of the named record, in time order.
 pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
     let Some((_, steps)) = journey(run, name) else {
         return Vec::new();

@@ -14,21 +14,21 @@ use partitura_run::why::node;
 pub struct StandRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// `P1 @ 50`
+    /// The partition and offset as text: `P1 @ 50`.
     pub place: String,
-    /// The partition, or all partitions of the consumer.
+    /// A sentence that says what is blocked: one partition, or all partitions of the consumer.
     pub what: String,
-    /// The virtual time of its first failure.
+    /// The virtual time of the record's first failure.
     pub since_us: Micros,
-    /// How long ago that was.
+    /// The time since the first failure, as text.
     pub stood: String,
     /// Failed attempts so far, from 1.
     pub attempts: u32,
-    /// Of the last failure.
+    /// The error name of the last failure.
     pub error: &'static str,
-    /// When it is tried again.
+    /// The time until the next attempt, as text: `soon`, `now`, or a countdown.
     pub next: String,
-    /// Number of records that wait because of it.
+    /// The number of records that wait behind the blocking record.
     pub behind: u64,
 }
 
@@ -37,13 +37,13 @@ pub struct StandRow {
 pub struct SkippedRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
-    /// `P1 @ 50`
+    /// The partition and offset as text: `P1 @ 50`.
     pub place: String,
-    /// When it was skipped, in virtual time.
+    /// The virtual time at which the record was skipped.
     pub at_us: Micros,
 }
 
-/// Records of that partition that the group has not processed.
+/// Returns the group's lag on partition `index`: the high watermark minus its position, or else its committed offset.
 pub(super) fn unread(view: &ClusterView, index: u16) -> u64 {
     let Some(row) = view.partitions.iter().find(|partition| partition.index == index) else {
         return 0;
@@ -54,7 +54,7 @@ pub(super) fn unread(view: &ClusterView, index: u16) -> u64 {
     high_watermark.saturating_sub(row.position.or(row.committed).unwrap_or(0))
 }
 
-/// The records that block now. One whose consumer has lost the partition is left out.
+/// Returns the records that block a partition now, except those whose consumer no longer owns the partition.
 pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow> {
     let application = &run.focus().group().application;
     let now = run.now();
@@ -98,13 +98,14 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
                 Some(0) => "now".to_owned(),
                 Some(left) => format!("in {}", seconds_down(left)),
             },
+            // The lag includes the blocking record itself.
             behind: behind.saturating_sub(1),
         })
     };
     run.projections().retries.stands().iter().filter_map(row).collect()
 }
 
-/// The newest first.
+/// Returns the most recently skipped records, the newest first.
 pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     let names = run.world().names();
     let row = |passed: &PassedOver| SkippedRow {
@@ -115,7 +116,7 @@ pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     run.projections().retries.skipped().rev().map(row).collect()
 }
 
-/// What a kind of failure means for the record, as a part of a sentence.
+/// Returns a clause that says what this kind of failure means for the record.
 pub fn failure_text(why: FailureWhy) -> &'static str {
     match why {
         FailureWhy::Poison => "it fails at every attempt",
@@ -127,7 +128,7 @@ pub fn failure_text(why: FailureWhy) -> &'static str {
 }
 
 impl StandRow {
-    /// In a sentence, for screen readers.
+    /// Describes the blocking record in a sentence, for screen readers.
     pub fn words(&self) -> String {
         format!(
             "{}: {} since {}",
@@ -145,21 +146,21 @@ pub struct LetterRow {
     pub tile: RecordMark,
     /// The record's partition and offset in the dead-letter topic, which a redrive needs.
     pub at: (u16, Offset),
-    /// The name of its last error.
+    /// The name of the record's last error.
     pub error: &'static str,
     /// Failed attempts, as its header `retry-attempt` counts them.
     pub attempts: u32,
-    /// In virtual time.
+    /// The virtual time of the record's first failure.
     pub first_failed_us: Micros,
-    /// How long ago that was.
+    /// The time since the first failure, as text.
     pub age: String,
-    /// How often it was sent back.
+    /// The number of times that the record was redriven to the main topic.
     pub redrives: u32,
-    /// The record is being sent back to the main topic.
+    /// Whether the record is being redriven to the main topic.
     pub is_leaving: bool,
 }
 
-/// The dead letters that are kept in the view; there may be more.
+/// Returns a row for each dead letter in `retries`. The topic may hold more than `retries` lists.
 pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
     let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
         tile: RecordMark::new(palette, letter.subject, letter.sequence),

@@ -1,4 +1,4 @@
-//! What makes records fail, and the policy for failures.
+//! The controls of the *Retries* view: the injected failures and the failure policy.
 
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::observe::ClusterView;
@@ -6,26 +6,26 @@ use partitura_engine::setup::Setting;
 use partitura_lesson::BUILT_IN;
 use partitura_run::Run;
 
-/// The state of the controls above the flow.
+/// The state of the controls for injected failures and the failure policy, at the top of the *Retries* view.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
-    /// `failure.policy`.
+    /// The value of the setting `failure.policy`.
     pub policy: &'static str,
     /// Whether the policy ends in a dead-letter topic.
     pub has_dead_letters: bool,
-    /// Records that always fail, as the setting is written; `None` for none.
+    /// The setting that selects the poison records, which always fail, as written; `None` if there are none.
     pub poison: Option<String>,
     /// Percentage of attempts that fail at random.
     pub percent: u32,
-    /// The downstream service is down.
+    /// Whether the downstream service is down.
     pub is_down: bool,
-    /// A value of `poison` for a record that is still to come.
+    /// A value for `poison` that selects a record which is not produced yet.
     pub next_poison: Option<String>,
     /// Ids and titles of the lessons about failures.
     pub lessons: Vec<(&'static str, &'static str)>,
 }
 
-/// Name, policy, and what happens to a failed record.
+/// The failure policies, each as its name, its value and a description of what happens to a failed record.
 pub const POLICIES: [(&str, FailurePolicy, &str); 6] = [
     (
         "stop",
@@ -88,7 +88,7 @@ impl Switches {
     }
 }
 
-/// Near the end of the busiest partition: `offset:1:53`.
+/// Returns a `poison` value for an offset just past the log end of the busiest partition: `offset:1:53`.
 fn next_poison(view: &ClusterView) -> Option<String> {
     let busiest = view.partitions.iter().max_by_key(|partition| partition.sent)?;
     let leader = view

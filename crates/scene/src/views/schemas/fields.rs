@@ -1,4 +1,5 @@
-//! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
+//! Draws the fields of a writer schema as pegs, and those of a reader schema as sockets. Each field name has one slot,
+//! and each pair of name and type has one shape.
 
 use crate::drawing::Sheet;
 use partitura_draw::symbols::cross_symbol;
@@ -6,10 +7,10 @@ use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegg
 use partitura_engine::wire::{Schema, SchemaField};
 use partitura_run::projections::traffic::RecordId;
 
-/// With fewer fields, the slots get no higher.
+/// The height is divided into at least this many slots, even if there are fewer fields.
 const FEWEST_SLOTS: usize = 3;
 
-/// The slots of the fields of some schemas, one below the other.
+/// The vertical layout of some schemas: one slot for each field name.
 #[derive(Debug, Clone)]
 pub(super) struct Slots {
     names: Vec<&'static str>,
@@ -22,7 +23,7 @@ pub(super) struct Slots {
 }
 
 impl Slots {
-    /// Slots for the fields of these schemas, at the height of `room`. A record is no wider than `room`.
+    /// Creates a slot for each field name of `schemas`, over the height of `room`. A record is no wider than `room`.
     pub(super) fn new(schemas: &[Schema], room: Rect) -> Self {
         let is_used = |name: &&str| schemas.iter().any(|schema| schema.field(name).is_some());
         let mut names = Vec::new();
@@ -50,7 +51,7 @@ impl Slots {
         self.height / self.names.len().max(FEWEST_SLOTS) as f64
     }
 
-    /// The body of a record whose pegs begin at `edge`.
+    /// Returns the rectangle of a record without its pegs, which begin at x = `edge`.
     pub(super) fn body_at(&self, edge: f64) -> Rect {
         Rect::new(edge - self.body, self.top, self.body, self.height)
     }
@@ -68,7 +69,8 @@ impl Slots {
         schema.fields().iter().map(|field| self.peg_of(*field)).collect()
     }
 
-    /// A record whose pegs begin at `edge`. It has no letter: the picture is about its fields, not its key.
+    /// Returns the tile of a record whose pegs begin at x = `edge`. The tile has no letter, because this view is about
+    /// fields and not keys.
     pub(super) fn tile(&self, sheet: &Sheet, (id, copy): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
         sheet
             .tile(id, copy, self.body_at(edge))
@@ -76,17 +78,18 @@ impl Slots {
             .with_pegs(self.pegs(schema))
     }
 
-    /// A schema in the form of its records, whose pegs begin at `edge`.
+    /// Draws a schema in the shape of its records, with pegs that begin at x = `edge`.
     pub(super) fn piece(&self, schema: Schema, edge: f64, ink: Ink) -> Shape {
         ink.fill().path(pegged(self.body_at(edge), &self.pegs(schema)))
     }
 
-    /// The width of a reader's sockets with their back.
+    /// The width of a reader's sockets, including the bar behind them.
     pub(super) fn depth(&self) -> f64 {
         1.6 * self.peg
     }
 
-    /// The sockets of a reader, which open to the left at `edge`. Those that `writer` leaves empty are red.
+    /// Draws the fields of `reader` as sockets that open to the left at x = `edge`. Fields that `writer` cannot supply
+    /// are red.
     pub(super) fn sockets(&self, reader: Schema, edge: f64, writer: Option<Schema>) -> Vec<Shape> {
         let (top, paint) = (Point::new(edge, self.top), Ink::Text.fill());
         let back = Rect::new(edge + 1.25 * self.peg, self.top, 0.35 * self.peg, self.height);
@@ -113,7 +116,8 @@ impl Slots {
         shapes
     }
 
-    /// The names of a schema's fields, each at its slot, from `x` to the right. Those that `writer` lacks are red.
+    /// Draws the name of each field of `schema` at its slot, starting at `x`. Fields that `writer` cannot supply are
+    /// red.
     pub(super) fn names(
         &self,
         schema: Schema,
@@ -149,7 +153,7 @@ fn form(field: SchemaField) -> PegForm {
     PegForm::ALL[earlier.len() % PegForm::ALL.len()]
 }
 
-/// `id and amount`.
+/// Lists the field names of `schema` in prose: `id and amount`.
 pub(super) fn listed(schema: Schema) -> String {
     partitura_format::listed(schema.fields().iter().map(|field| field.name))
 }

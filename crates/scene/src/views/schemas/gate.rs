@@ -13,7 +13,7 @@ impl Halt {
     }
 }
 
-/// A gate that fills the rectangle while something halts. `part` is its number for [`Sheet::ease`].
+/// Draws a gate in `rect`, closed while `halt` is set. `part` identifies the gate for [`Sheet::ease`].
 pub(super) fn gate(sheet: &mut Sheet, part: u32, rect: Rect, halt: Option<Halt>) -> Vec<Shape> {
     let length = sheet.ease(part, "bar", if halt.is_some() { rect.h / 2.0 } else { 0.2 * rect.h });
     let ink = halt.map_or(Ink::Ok, Halt::ink);

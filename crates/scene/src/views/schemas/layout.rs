@@ -1,4 +1,4 @@
-//! The places of the parts: the registry above, and below it the way from the service through the topic to the reader.
+//! The layout of the *Schemas* view: the registry on top, and below it the service, the topic and the reader.
 
 use super::fields::Slots;
 use super::model::Model;
@@ -7,7 +7,7 @@ use partitura_draw::Rect;
 use partitura_engine::wire::Schema;
 
 const MARGIN: f64 = 7.0;
-/// In a lower picture the fields would have no room for their names.
+/// The minimum height of the picture, in pixels. With less, the field names would not fit.
 const MIN_HEIGHT: f64 = 206.0;
 
 pub(super) struct Layout {
@@ -15,15 +15,15 @@ pub(super) struct Layout {
     pub(super) service: Rect,
     /// The gate of the service's serializer.
     pub(super) gate: Rect,
-    /// For the records that were not sent.
+    /// The bin for the records that could not be sent.
     pub(super) bin: Rect,
     pub(super) lane: Rect,
     pub(super) reader: Rect,
-    /// The slots of the records, at the height of the lane.
+    /// The field slots of the records in the topic's lane.
     pub(super) slots: Slots,
     /// The height of a card's title.
     pub(super) title: f64,
-    /// The room between the edge of a card and what it has.
+    /// The space between the edge of a card and its content.
     pub(super) padding: f64,
 }
 
@@ -80,7 +80,7 @@ impl Layout {
         }
     }
 
-    /// The place of a client's cache, at the bottom of its card.
+    /// Returns the bounds of a client's schema cache, at the bottom of its card.
     pub(super) fn cache(&self, card: Rect) -> Rect {
         let top = self.lane.bottom() + 2.0;
         Rect::new(

@@ -1,7 +1,8 @@
-//! The picture *Schemas*. Each field of a record is a peg, and each field of a reader is a socket. A socket with a
-//! default is filled, so it needs no peg. The registry tries a new schema on the latest one, and opens its gate or not.
+//! The *Schemas* view. Each field of a record is drawn as a peg, and each field of a reader schema as a socket. A field
+//! with a default is a filled socket, which needs no peg. The registry checks a new schema against the latest one, and
+//! opens its gate if they are compatible.
 //!
-//! **Invariant:** the engine's `Schema` has the fields, and says which of them fit.
+//! **Invariant:** the engine's `Schema` defines the fields, and decides which of them are compatible.
 
 mod fields;
 mod gate;

@@ -1,4 +1,4 @@
-//! What the picture shows at one moment.
+//! The data of the *Schemas* view at one moment.
 
 use crate::drawing::Sheet;
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -10,11 +10,11 @@ use partitura_run::projections::requests::Requests;
 use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
-/// The waiting records that have a tile.
+/// The maximum number of waiting records that are drawn.
 const MAX_WAITING: usize = 24;
-/// The records that have a tile in the bin.
+/// The maximum number of unsent records that are drawn in the bin.
 const MAX_UNSENT: usize = 6;
-/// The wall time in which a record gets to the reader. The one before it stays there for that long.
+/// The wall-clock time that a record takes to move to the reader. The previous record stays there for that long.
 const ARRIVES_US: f64 = 900_000.0;
 
 /// A record with the schema that it was written with.
@@ -23,49 +23,51 @@ pub(super) type Written = (RecordId, Schema);
 /// Why a client has stopped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Halt {
-    /// The client has no answer from the registry.
+    /// The client waits for a response from the schema registry.
     Waits,
-    /// The client's schema does not fit.
+    /// The client's schema is incompatible.
     Misfit,
 }
 
-/// The service.
+/// The state of the service that produces the records.
 pub(super) struct Writer {
     pub(super) schema: Schema,
-    /// The id in its cache.
+    /// The id of the service's schema, if the service has it cached.
     pub(super) id: Option<u8>,
     pub(super) halt: Option<Halt>,
-    /// The newest record that waits for an id.
+    /// The newest record that waits for a schema id.
     pub(super) held: Option<RecordId>,
-    /// The last records that it could not send, the oldest first. In a lesson only those of the open step.
+    /// The last records that the service could not send, the oldest first. In a lesson, only those of the open step.
     pub(super) unsent: Vec<RecordId>,
 }
 
-/// The shown group, as one of its consumers.
+/// The state of the shown group, represented by one of its consumers.
 pub(super) struct Reader<'r> {
     pub(super) schema: Schema,
     /// The consumer's number; `None` if no consumer runs.
     pub(super) consumer: Option<u8>,
     pub(super) cache: &'r [(u8, Schema)],
     pub(super) halt: Option<Halt>,
-    /// The first records that it has not processed, the oldest first.
+    /// The first records that the group has not processed, the oldest first.
     pub(super) waiting: Vec<Written>,
-    /// How many there are in all.
+    /// The total number of unprocessed records.
     pub(super) backlog: u64,
-    /// The records that it has processed last, and that are still seen in it. The oldest first.
+    /// The last processed records that are still drawn in the reader, the oldest first.
     pub(super) read: Vec<Written>,
 }
 
 pub(super) struct Model<'r> {
     pub(super) topic: Focus<'r>,
     pub(super) requests: &'r Requests,
-    /// The place of each, from 1, is its id.
+    /// The registered schemas. The id of each is its index plus 1.
     pub(super) versions: &'r [Schema],
     pub(super) writer: Writer,
     pub(super) reader: Reader<'r>,
 }
 
 impl<'r> Model<'r> {
+    /// Reads the state of the registry, the service and the group from the run.
+    ///
     /// # Errors
     /// A sentence on why there is nothing to show.
     pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
@@ -91,8 +93,8 @@ impl<'r> Model<'r> {
         !self.topic.is_there(NodeId::System(system))
     }
 
-    /// The reader and the writer that the registry has tried for the service's schema: those that did not fit, or else
-    /// the first. `None` if it has had nothing to compare, or has not been asked yet.
+    /// Returns the reader and writer schemas of the registry's compatibility check for the service's schema: the pair
+    /// that failed, or else the first. `None` if there was nothing to compare, or no request yet.
     pub(super) fn trial(&self) -> Option<(Schema, Schema)> {
         let new = self.writer.schema;
         let before = match self.versions.iter().position(|version| *version == new) {

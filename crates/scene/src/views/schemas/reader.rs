@@ -93,7 +93,8 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     );
 }
 
-/// The records in the sockets, and the pile behind them. A long pile is pushed together.
+/// Draws the processed records in the reader's sockets, and the backlog behind them. The tiles of a long backlog
+/// overlap.
 fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (reader, slots, dock) = (&model.reader, &layout.slots, layout.reader.x - 1.0);
     let first = match reader.halt {
@@ -107,7 +108,7 @@ fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let pile = pile.map(|(index, record)| (record, first - index as f64 * pitch));
     let mut drawn = Vec::new();
     for (&(id, schema), edge) in pile.chain(reader.read.iter().map(|record| (record, dock))) {
-        // A record that is stored twice has a tile for each.
+        // Each duplicate of a record gets its own tile.
         let copy = drawn.iter().filter(|other| **other == id).count() as u16;
         drawn.push(id);
         let tile = slots.tile(sheet, (id, copy), schema, edge);

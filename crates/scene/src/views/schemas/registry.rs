@@ -1,5 +1,5 @@
-//! The registry: the trial of a new schema, its gate, and the versions behind it. Also its lines to the clients, and
-//! their caches.
+//! Draws the schema registry: the compatibility check of a new schema, the gate, and the registered versions. Also
+//! draws the lines to the clients, and their caches.
 
 use super::fields::{Slots, listed, misfit};
 use super::gate::gate;
@@ -13,7 +13,7 @@ use partitura_engine::base::{Micros, System};
 use partitura_engine::wire::Schema;
 use partitura_format::counted;
 
-/// The wall time in which a schema travels between the registry and a client.
+/// The wall-clock time that a schema takes to move between the registry and a client.
 const TRAVELS_US: f64 = 900_000.0;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -43,7 +43,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.part("registry", rect, sentence(model), menu);
 }
 
-/// A record of one schema in the sockets of the other. A first schema stands there alone.
+/// Draws the compatibility check as a record of one schema in the sockets of the other. The first schema is drawn
+/// alone.
 fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     let (new, room) = (
         model.writer.schema,
@@ -77,7 +78,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     shapes
 }
 
-/// The gate, with a tick or a cross once the service's schema is judged.
+/// Draws the registry's gate, with a tick once the service's schema is accepted, or a cross if it is rejected.
 fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
     let is_refused = model.requests.is_refused;
     let mut shapes = gate(sheet, 0, place, is_refused.then_some(Halt::Misfit));
@@ -90,7 +91,8 @@ fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
     shapes
 }
 
-/// The stored schemas on a shelf, each with its id. The label avoids that word, which is also the name of a field.
+/// Draws the registered schemas on a shelf, each with its id. The label avoids the word "id", which is also the name of
+/// a field.
 fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     let pitch = zone.w / model.versions.len().max(3) as f64;
     let room = Rect::new(0.0, zone.y + 0.25 * zone.h, 0.75 * pitch, 0.75 * zone.h - 2.0);
@@ -106,7 +108,7 @@ fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     shapes
 }
 
-/// The lines to both clients. A line is live only while a schema travels on it.
+/// Draws the lines from the registry to both clients. A line is highlighted only while a schema travels on it.
 fn lines(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, y) = (layout.registry, layout.registry.centre().y);
     let way = |x: f64, top: f64, side: f64| [Point::new(x, top), Point::new(x, y), Point::new(side, y)];
@@ -124,7 +126,7 @@ fn lines(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("lines", shapes);
 }
 
-/// `sent` is the last schema on the line, and when it set off.
+/// Draws the line between the registry and a client. `sent` is the last schema on the line, with its departure time.
 fn line(sheet: &Sheet, corners: [Point; 3], halt: Option<Halt>, sent: Option<(Micros, Schema)>) -> Vec<Shape> {
     let share = |at_us: Micros| sheet.now.saturating_sub(at_us) as f64 / (TRAVELS_US * sheet.speed);
     let travels = sent
@@ -147,7 +149,7 @@ fn line(sheet: &Sheet, corners: [Point; 3], halt: Option<Halt>, sent: Option<(Mi
     shapes
 }
 
-/// A client's cache: a tray with the schemas whose ids it knows.
+/// Draws a client's cache as a tray with the schemas whose ids the client knows.
 pub(super) fn cache(tray: Rect, known: &[(u8, Schema)], is_needed: bool, font: f64) -> Vec<Shape> {
     let paint = match (known.is_empty(), is_needed) {
         (true, true) => Ink::Warn.stroke(2.0).dashed(),

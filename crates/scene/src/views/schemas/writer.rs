@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let known: Vec<_> = writer.id.map(|id| (id, writer.schema)).into_iter().collect();
     shapes.extend(cache(layout.cache(rect), &known, writer.halt.is_some(), font));
     shapes.extend(gate(sheet, 1, layout.gate, writer.halt));
-    // The bin takes the place of the gate's name.
+    // The bin is drawn where the gate's label would be.
     if writer.unsent.is_empty() {
         let (gate, size) = (layout.gate, (font - 2.0).max(10.0));
         shapes.push(Ink::Soft.text(text_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
@@ -47,12 +47,12 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.part("service", rect, words, menu);
 }
 
-/// Where the pegs of the service's schema begin.
+/// Returns the x at which the pegs of the service's schema begin.
 fn edge(layout: &Layout) -> f64 {
     layout.service.right() - layout.padding - layout.slots.peg
 }
 
-/// Where each record sets off; `None` if they come too fast to be followed.
+/// Returns the point from which records leave the service; `None` if they come too fast to be followed.
 pub(super) fn origin(sheet: &Sheet, layout: &Layout) -> Option<Point> {
     let service = sheet.run.world().service()?;
     (!sheet.is_too_fast(service.rate())).then(|| layout.slots.body_at(edge(layout)).centre())

@@ -16,7 +16,7 @@ use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 use partitura_format::{capitalised, counted, grouped};
 use partitura_lesson::Detail;
 
-/// About the most tiles of the picture.
+/// The approximate maximum number of record tiles in the picture.
 const MAX_TILES: usize = 140;
 
 pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         sheet.layer(&application.name, shapes);
     }
     for (index, &(acl, rect)) in places.resources.iter().enumerate() {
-        // The applications that need a right on it, each with that right and its road.
+        // The applications that need a permission on this resource, each with that permission and its road.
         let mut users: Vec<(&Application, &Acl, &Road)> = Vec::new();
         for (application, row) in applications.iter().zip(&places.rows) {
             let own = application.permissions.iter().zip(&row.roads);
@@ -41,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
     }
 }
 
-/// A name at the top of a card, and the room below it.
+/// Returns the title of a card, and the bounds of the space below it. `names` has the long and the short form.
 fn named(rect: Rect, names: [&str; 2], indent: f64, font: f64) -> (Shape, Rect) {
     let y = rect.y + (font * 1.05).min(rect.h / 2.0);
     let [long, short] = names.map(|name| text_at(rect.x + 6.0 + indent, y, font, name).strong());
@@ -63,13 +63,13 @@ struct Records {
     route: Vec<Point>,
 }
 
-/// Draws the newest records of two kinds, the second on top. `copy` and the next number tell their tiles from others.
-/// The first `read` records of the first kind look read.
+/// Draws the newest records of two kinds as one stack, the second kind on top. `copy` and `copy + 1` make their tile
+/// ids unique. The first `read` records are drawn as already read.
 fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
     let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
         return;
     };
-    // None of these is near to red or green, which are for the doors.
+    // Neither colour is close to red or green, which the doors use.
     let colour = Colour::from_rank([1, 6][topic.topic % 2]);
     let mark = KeyMark {
         colour,
@@ -99,7 +99,8 @@ fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read:
     }
 }
 
-/// The producers keep the records that have failed or wait, and the consumers those that they have read.
+/// Draws the card of an application. Producers show their failed and waiting records, and consumers those that they
+/// have read.
 fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row: &Row, places: &Places) -> Vec<Shape> {
     let (rect, font) = (row.card, places.font);
     let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
@@ -115,7 +116,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
     let (topic, kinds, names) = match &application.work {
         &Work::Writes(topic) => {
             shapes.extend(symbols::producer(centre, font * 0.65, Ink::Soft));
-            // A record that is on its way for a moment is not stuck.
+            // A record that is briefly in flight is not stuck.
             let stuck = application.nodes.iter().filter(|_| !application.is_at_work);
             let waiting = stuck
                 .filter_map(|node| Some(topic.producer(node.number())?.waiting()))
@@ -183,7 +184,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
     shapes
 }
 
-/// What the application has got. A click asks why.
+/// Draws the application's latest exception above its card. A click shows the cause.
 fn exception(sheet: &mut Sheet, application: &Application, row: &Row, places: &Places) -> Vec<Shape> {
     let Some((event, text)) = application.exception else {
         return Vec::new();
@@ -241,7 +242,8 @@ fn topic(
     lane(rect, None).into_iter().chain([label]).collect()
 }
 
-/// A group has the session of a member. That runs down while its heartbeats are refused.
+/// Draws a resource other than a topic. A group shows the session timer of a member, which runs down while its
+/// heartbeats are refused.
 fn other_resource(
     sheet: &mut Sheet,
     acl: &Acl,

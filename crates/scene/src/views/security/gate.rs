@@ -1,8 +1,8 @@
-//! The three checks, and their symbols: a padlock, a key and a list.
+//! The three security checks and their symbols: a padlock for TLS, a key for SASL, and a list for ACLs.
 
 use partitura_draw::{Ink, PathData, Point, Shape, around, symbols};
 
-/// A check of a broker, in the order in which a client meets them.
+/// A security check of a broker. The variants are in the order in which a client goes through them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gate {
     Tls,
@@ -11,12 +11,12 @@ pub(super) enum Gate {
 }
 
 impl Gate {
-    /// From long to short.
+    /// The long and the short label of the gate.
     pub(super) fn names(self) -> [&'static str; 2] {
         [["TLS", "TLS"], ["SASL", "SASL"], ["ACL", "ACL"]][self as usize]
     }
 
-    /// The gate's symbol, in a square of that size.
+    /// Draws the gate's symbol in a square whose side is `size`.
     pub(super) fn symbol(self, centre: Point, size: f64, ink: Ink) -> Vec<Shape> {
         let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
         let point = |x: f64, y: f64| Point::new(centre.x + x * size, centre.y + y * size);

@@ -1,5 +1,5 @@
-//! The scene *Security*: each application authenticates at two gates, and has a door in the third for each right that
-//! it needs.
+//! The *Security* view: each application authenticates at two gates (TLS and SASL). The third gate (ACL) has a door for
+//! each permission that the application needs.
 
 mod cards;
 mod gate;

@@ -18,17 +18,17 @@ pub(super) struct Application<'w> {
     pub(super) user: String,
     pub(super) work: Work<'w>,
     pub(super) nodes: Vec<NodeId>,
-    /// Each with its place among the permissions that the run needs.
+    /// The application's permissions, each with its index among all permissions that the run needs.
     pub(super) permissions: Vec<(u16, PermissionStatus)>,
-    /// The gate that refuses it now.
+    /// The security check that refuses the application now, if any.
     pub(super) closed: Option<Gate>,
-    /// Why it cannot authenticate; empty if it can.
+    /// The reason why authentication fails, or an empty string.
     pub(super) note: &'static str,
-    /// Whether it leads a group whose members read different topics.
+    /// Whether one of its consumers leads a group whose members read different topics.
     pub(super) is_leader: bool,
-    /// Whether it writes or reads, as far as its permissions let it.
+    /// Whether the application is producing or consuming, as far as its permissions allow.
     pub(super) is_at_work: bool,
-    /// What it has got lately, with the message.
+    /// The event and the message of the application's most recent exception.
     pub(super) exception: Option<(EventId, &'static str)>,
 }
 
@@ -36,15 +36,14 @@ pub(super) struct Application<'w> {
 pub(super) enum Work<'w> {
     /// The application writes to that topic.
     Writes(Focus<'w>),
-    /// The application reads these topics. Each has the records that it has read once, and those that it has read
-    /// again.
+    /// The application reads these topics. Each comes with the number of records read once, and the number read again.
     Reads(Vec<(Focus<'w>, u64, u64)>),
-    /// The picture has only its permissions.
+    /// The picture shows only the application's permissions.
     Other,
 }
 
 impl<'w> Application<'w> {
-    /// The applications that the open step marks, or else all that have started.
+    /// Returns the applications that the open step highlights, or else all that have started.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
         let world = sheet.world.world();
         let (setup, needed) = (world.setup(), permissions::needed(world));
@@ -70,7 +69,7 @@ impl<'w> Application<'w> {
                 add(name, Work::Writes(topic), nodes, &acls);
             }
         }
-        // By number: the user of each consumer that authenticates and has not ended.
+        // The number and the user name of each consumer that authenticates and has not ended.
         let mut consumers: Vec<(u8, &str)> = Vec::new();
         for number in (1..=world.consumer_count() as u8).filter(|number| world.is_there(NodeId::Consumer(*number))) {
             let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
@@ -175,7 +174,7 @@ impl<'w> Application<'w> {
         })
     }
 
-    /// Whether that gate for authenticating, and each before it, lets it pass.
+    /// Whether the application passes the authentication check `gate` and every check before it.
     pub(super) fn passes(&self, gate: Gate) -> bool {
         self.closed.is_none_or(|closed| gate < closed)
     }

@@ -1,4 +1,5 @@
-//! Where the parts are: the applications on the left, the walls across all rows, and the resources on the right.
+//! The layout of the *Security* view: the applications on the left, a wall across all rows for each security check, and
+//! the resources on the right.
 
 use super::gate::Gate;
 use super::model::Application;
@@ -9,41 +10,41 @@ use partitura_lesson::Detail;
 use tiny_sort::stable::sort_by_key;
 
 pub(super) struct Places<'a> {
-    /// In the order of the applications.
+    /// One row for each application, in the same order.
     pub(super) rows: Vec<Row>,
-    /// Each once, by an ACL that names it.
+    /// The bounds of each resource, with an ACL that names the resource.
     pub(super) resources: Vec<(&'a Acl, Rect)>,
     pub(super) walls: Vec<(Gate, Rect)>,
     /// The size of the symbol on top of each wall. A wall stands for one security check of the broker.
     pub(super) symbol: f64,
-    /// The edge of a record.
+    /// The side length of a record's tile.
     pub(super) tile: f64,
     /// The font size of names.
     pub(super) font: f64,
 }
 
-/// The places of one application. Its exception is above its card.
+/// The layout of one application: its card and the lines to its resources. Its exception is drawn above the card.
 pub(super) struct Row {
     pub(super) card: Rect,
-    /// In the order of its permissions.
+    /// One line for each of the application's permissions, in the same order.
     pub(super) roads: Vec<Road>,
 }
 
-/// The way from an application to a resource.
+/// The line from an application to a resource, through the security checks.
 pub(super) struct Road {
     pub(super) start: Point,
-    /// Where the roads of an application part.
+    /// The point where the lines of one application fan out.
     pub(super) fork: Point,
-    /// The right. It lies in front of its door.
+    /// The bounds of the permission's badge, in front of its door in the ACL wall.
     pub(super) ticket: Rect,
     pub(super) door: Point,
-    /// The place of its resource in [`Places::resources`].
+    /// The index of the resource in [`Places::resources`].
     pub(super) resource: usize,
     pub(super) end: Point,
 }
 
 impl Road {
-    /// From the application to the ticket, and from there to the resource.
+    /// Returns the line's segments: from the application to the permission's badge, and on to the resource.
     pub(super) fn courses(&self) -> [Course; 4] {
         let ticket = Point::new(self.ticket.x, self.door.y);
         [
@@ -61,7 +62,7 @@ impl Road {
     }
 }
 
-/// The least and the greatest height of one right.
+/// The minimum and maximum height of one permission, in pixels.
 const PITCH: (f64, f64) = (26.0, 130.0);
 
 impl<'a> Places<'a> {
@@ -70,7 +71,7 @@ impl<'a> Places<'a> {
         let margin = if sheet.is_narrow() { 6.0 } else { 16.0 };
         let symbol = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
         let (top, head) = (symbol + sheet.font + 10.0, sheet.font + 12.0);
-        // A card needs more room than one right.
+        // A card needs more height than one permission.
         let units = |application: &Application| (application.permissions.len() as f64).max(1.8);
         let (all, heads) = (
             applications.iter().map(units).sum::<f64>(),
@@ -144,7 +145,7 @@ impl<'a> Places<'a> {
             resources[index].1 = Rect::new(right, first + each * rank as f64, width - margin - right, each - gap);
         }
         for row in &mut rows {
-            // The doors of an application get the order of their resources.
+            // Sort the doors of an application in the vertical order of their resources.
             let heights: Vec<f64> = row.roads.iter().map(|road| road.door.y).collect();
             let mut order: Vec<usize> = (0..heights.len()).collect();
             sort_by_key(&mut order, |index| resources[row.roads[*index].resource].1.y as usize);
@@ -165,7 +166,7 @@ impl<'a> Places<'a> {
         }
     }
 
-    /// The point at which a gate stops what comes along that road.
+    /// Returns the point on `road` at which `gate` stops a client.
     pub(super) fn stop(&self, gate: Gate, road: &Road) -> Point {
         match self.walls.iter().find(|(own, _)| *own == gate) {
             Some((_, wall)) if gate != Gate::Acl => Point::new(wall.x, road.start.y),

@@ -1,4 +1,4 @@
-//! The roads from the applications to their resources. A road is live as far as its application gets.
+//! Draws the lines from the applications to their resources. A line is highlighted as far as its application gets.
 
 use super::gate::Gate;
 use super::model::Application;

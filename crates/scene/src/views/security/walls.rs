@@ -1,4 +1,5 @@
-//! The walls with their doors, and the right in front of each door of the last wall.
+//! Draws a wall with doors for each security check, and the badge of a permission in front of each door of the ACL
+//! wall.
 
 use super::gate::Gate;
 use super::model::Application;
@@ -15,7 +16,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
     let mut notes = Vec::new();
     for &(gate, wall) in &places.walls {
         let (x, mut shapes) = (wall.centre().x, Vec::new());
-        // Each with its y, whether it is open, and whether it refuses.
+        // For each door: its y, whether it is open, and whether it refuses a client.
         let mut doors: Vec<(f64, bool, bool)> = Vec::new();
         for (application, row) in applications.iter().zip(&places.rows) {
             let refuses = application.closed == Some(gate);
@@ -65,7 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
     sheet.layer("notes", notes);
 }
 
-/// Two leaves that slide into the wall. `shut` is the share of the opening that they cover.
+/// Draws a door as two leaves that slide into the wall. `shut` is the fraction of the opening that they cover.
 fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
     let paint = match (is_open, refuses) {
         (true, _) => Ink::Ok.fill(),
@@ -81,7 +82,8 @@ fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
     shapes
 }
 
-/// A right that is held has a tick. A missing one leaves a gap, and a Deny has its own symbol.
+/// Draws the badge of a permission: a tick if it is granted, a cross if it is missing, and a no-entry symbol for a Deny
+/// ACL.
 fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
     let (rect, radius) = (road.ticket, font * 0.55);
     let centre = Point::new(rect.x + font * 0.9, road.door.y);

@@ -1,27 +1,29 @@
 //! Arranges connected nodes in columns, so that their edges lead to the right.
 //!
-//! A map has a handful of columns and few crossings. A library for layered graphs would be a twentieth of the download.
+//! A map has a handful of columns and few crossings. A library for layered graphs would add a twentieth to the download
+//! size.
 
 use tiny_sort::stable::sort_by;
 
-/// The room for an edge that passes below a column, in pixels.
+/// The vertical space for an edge that passes below a column, in pixels.
 const PASS: f64 = 16.0;
 
-/// The places of its two nodes.
+/// The indices of an edge's source and target node.
 type Edge = (usize, usize);
 
-/// Connected nodes, before they are stretched.
+/// The layout of one connected component of the graph, before it is stretched to fill the picture.
 #[derive(Debug, Default)]
 pub(super) struct Band {
-    /// Each with its place in the graph, its column, its upper edge and its height.
+    /// For each node: its index in the graph, its column, its top and its height.
     pub(super) nodes: Vec<(usize, usize, f64, f64)>,
-    /// The edges that pass a column, by their places, each with its height there.
+    /// For each edge that skips a column: its index, and the y at which it passes below that column.
     pub(super) passes: Vec<(usize, f64)>,
     pub(super) height: f64,
 }
 
 impl Band {
-    /// `heights` and `edges` are those of the whole graph. `gap` is the room between two nodes of a column.
+    /// Lays out the nodes in `members`. `heights` and `edges` cover the whole graph. `gap` is the space between two
+    /// nodes of a column.
     pub(super) fn new(members: &[usize], heights: &[f64], edges: &[Edge], gap: f64) -> Self {
         let is_own = |(from, to): &Edge| members.contains(from) && members.contains(to);
         let forward = without_cycles(&Vec::from_iter(edges.iter().copied().filter(is_own)));
@@ -30,7 +32,7 @@ impl Band {
         members.iter().for_each(|node| columns[column_of[*node]].push(*node));
         untangle(&mut columns, &forward);
 
-        // All columns have their middle at 0 at first.
+        // Each column is first centred on y = 0.
         let (mut band, mut bottoms) = (Self::default(), Vec::new());
         for (column, nodes) in columns.iter().enumerate() {
             let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
@@ -54,7 +56,7 @@ impl Band {
     }
 }
 
-/// Follows the edges from their sources, and leaves out each that leads back.
+/// Returns the edges without those that close a cycle, by a depth-first search from the sources.
 fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
     fn follow(node: usize, way: &[usize], open: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
         let way = [way, &[node]].concat();
@@ -74,7 +76,8 @@ fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
     kept
 }
 
-/// The column of each node: behind all that lead to it, and a writer right in front of what it writes.
+/// Returns the column of each node: to the right of all its predecessors, and for a writer, directly before the node
+/// that it writes to.
 fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     let mut columns = vec![0; count];
     while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {
@@ -91,7 +94,8 @@ fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     columns
 }
 
-/// Orders each column by the mean row of its neighbours in the one beside it: to the right, back, and to the right.
+/// Reduces edge crossings. Sorts each column by the mean row of its nodes' neighbours in the adjacent column, in three
+/// sweeps: right, left and right.
 fn untangle(columns: &mut [Vec<usize>], edges: &[Edge]) {
     let right = (1..columns.len()).map(|column| (column, column - 1));
     let back = right.clone().rev().map(|(beside, column)| (column, beside));

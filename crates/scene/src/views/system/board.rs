@@ -1,4 +1,5 @@
-//! The board in the map: the parts that no record reaches yet, and which part each node stands for.
+//! Connects the design board to the map: adds the parts that no record reaches yet, and links each node to its part of
+//! the board.
 
 use super::card::{Card, Heading};
 use super::graph::{Graph, Node, Part};
@@ -46,7 +47,8 @@ impl<'w> Graph<'w> {
         self.part_ids.iter().position(|own| own.as_ref() == Some(id))
     }
 
-    /// What no source feeds waits at the right end of the map, where it is likely to be connected. Databases are last.
+    /// Moves the parts that have no input yet to the right end of the map, where they are likely to be connected.
+    /// Databases come last.
     fn line_up(&mut self) {
         let is_fed = |place: &usize| self.edges.iter().any(|(_, to)| to == place);
         let is_waiting = |place: &usize| match &self.part_ids[*place] {
@@ -65,7 +67,7 @@ impl<'w> Graph<'w> {
         };
         let mut last = self.end_of(source);
         for place in waiting {
-            // A part that already writes into the rest has its place.
+            // A part that already feeds the rest of the graph needs no extra position.
             let end = self.end_of(place);
             let is_joined = self.edges.iter().filter(|(_, to)| *to == end).count() > 1 || end == last;
             if !is_joined {
@@ -75,7 +77,8 @@ impl<'w> Graph<'w> {
         }
     }
 
-    /// The node at the end of the first way from a node. The edges of the board have no circle.
+    /// Follows the first outgoing edge of each node from `index`, and returns the last node. The edges of the board
+    /// have no cycle.
     fn end_of(&self, index: usize) -> usize {
         let next = |from: &usize| self.fed_by(*from).next().map(|(to, _)| to);
         let way = std::iter::successors(Some(index), next).take(self.nodes.len());
@@ -83,7 +86,8 @@ impl<'w> Graph<'w> {
     }
 }
 
-/// Retries and the DLQ belong to their group, and Connect belongs to the service.
+/// Returns the part of the board that `node` belongs to, if any. Retries and the DLQ belong to their group, and Connect
+/// belongs to the service.
 fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
     let (topic, group) = (node.focus.topic, node.focus.group);
     let of_group = || (board.at_home(PartKind::Consumers, group)).or(board.at_home(PartKind::StreamStep, group));
@@ -106,7 +110,7 @@ pub(super) fn note_places(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) 
     }
 }
 
-/// The outline of a part, with the symbol of its kind.
+/// Draws an unconnected part of the board as an outline with the symbol of its kind.
 pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     let (rect, body) = (card.ports.rect, card.body);
     card.shapes.push(symbols::empty_card(rect));

@@ -1,4 +1,4 @@
-//! The brokers, in a strip below the map. A lesson has it only if its step marks a broker.
+//! Draws the brokers in a strip below the map. A lesson shows the strip only if its step highlights a broker.
 
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -8,10 +8,10 @@ use partitura_draw::{Ink, Rect, symbols, text_at};
 use partitura_format::counted;
 use partitura_lesson::ViewId;
 
-/// The width of the button behind the brokers, with its margins.
+/// The width of the button to the right of the brokers, including its margins, in pixels.
 const BUTTON_W: f64 = 36.0;
 
-/// The height of the strip; 0 without it.
+/// Returns the height of the broker strip in pixels, or 0 if the strip is hidden.
 pub(super) fn height(sheet: &Sheet) -> f64 {
     let is_marked = sheet
         .shown
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         return;
     }
     let (view, symptoms, world) = (sheet.shown.view.clone(), sheet.shown.marked_symptoms(), sheet.world);
-    // In a challenge the number of brokers is a part of the design, and no action.
+    // In a challenge, the number of brokers is part of the design, so no action may change it.
     let has_button = sheet.shown.details.is_free() && sheet.run.scenario().challenge.is_none();
     let button_w = if has_button { BUTTON_W } else { 0.0 };
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);

@@ -13,14 +13,14 @@ use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
-/// What a row stands for.
+/// The partition, retry topic or consumer that a row of a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowOf {
     Partition(u16),
-    /// A retry topic, from 1.
+    /// A retry topic, numbered from 1.
     Tier(u8),
     Consumer(NodeId),
-    /// All that has no row of its own.
+    /// The row shared by everything that has no row of its own.
     Rest,
 }
 
@@ -29,44 +29,44 @@ pub(super) enum RowOf {
 pub(super) struct Row {
     pub(super) of: RowOf,
     pub(super) rect: Rect,
-    /// The place of its first record.
+    /// The bounds of the tile of the row's first record.
     pub(super) seat: Rect,
-    /// For a lane: the scale of its pile, and the offset at the front.
+    /// For a lane: the scale of its drawn backlog, and the offset of the first waiting record.
     pub(super) pile: Option<(Pile, Offset)>,
-    /// The stretch from left to right in which dots run.
+    /// The x range in which the dots of records in flight move.
     pub(super) free: (f64, f64),
 }
 
-/// What edges and named records need to know of a card.
+/// The geometry of a drawn card, which is needed to attach edges and to position named records.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Ports {
     pub(super) rect: Rect,
     pub(super) rows: Vec<Row>,
-    /// Nothing passes it.
+    /// Whether the part is down, so that no records flow through it.
     pub(super) is_down: bool,
-    /// The place of a named record that is in no row.
+    /// The bounds of the tile of a named record that is in no row.
     pub(super) seat: Rect,
 }
 
 impl Ports {
-    /// The row of a thing, or the one that it shares with others.
+    /// Returns the row for `of`, or else the shared row `RowOf::Rest` if the card has one.
     pub(super) fn row(&self, of: RowOf) -> Option<&Row> {
         let find = |of| self.rows.iter().find(|row| row.of == of);
         find(of).or_else(|| find(RowOf::Rest))
     }
 }
 
-/// The words of a card.
+/// The texts of a card, and what a click on it does.
 pub(super) struct Heading {
     pub(super) title: String,
     /// The title for a narrow card.
     pub(super) short_title: Option<&'static str>,
-    /// What it is or does, in a few words.
+    /// A short subtitle that says what the part is or does.
     pub(super) note: String,
-    /// What is wrong with it. It takes the place of the note.
+    /// The part's symptom, which is shown instead of `note`.
     pub(super) mark: Option<SymptomMark>,
     pub(super) is_down: bool,
-    /// How it is doing, for the tooltip and the description.
+    /// Phrases on the part's state, for the tooltip and the description.
     pub(super) facts: Vec<String>,
     pub(super) click: Click,
 }
@@ -85,18 +85,18 @@ impl Heading {
     }
 }
 
-/// A node while it is drawn.
+/// The card of a node of the map, while it is being drawn.
 pub(super) struct Card<'c, 'w> {
     pub(super) sheet: &'c mut Sheet<'w>,
     pub(super) node: &'c Node<'w>,
     pub(super) focus: Focus<'w>,
     pub(super) traffic: &'w RegionTraffic,
-    /// The room below the heading.
+    /// The bounds of the area below the heading.
     pub(super) body: Rect,
     pub(super) max_rows: usize,
     pub(super) shapes: Vec<Shape>,
     pub(super) ports: Ports,
-    /// The titles of all cards of its kind.
+    /// The titles of all cards of the same kind, so that a shortened title stays distinct.
     alike: &'c [&'c str],
     tiles: Vec<Tile>,
 }
@@ -143,7 +143,7 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// What is wrong with a topic and a group. Only east has symptoms.
+    /// Returns the symptoms of the topic and the group of `focus`. Only the east region has symptoms.
     pub(super) fn symptoms(&self, focus: Focus) -> Rc<Symptoms> {
         match self.node.region {
             Region::East => self.sheet.shown.marked_symptoms_of(self.sheet.run, focus),
@@ -151,12 +151,13 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// Whether numbers of what is lost or repeated may be shown. One of them could be the answer to a question.
+    /// Whether counts of lost or duplicate records may be shown. They are hidden during a question, because one could
+    /// be its answer.
     pub(super) fn may_tell(&self) -> bool {
         !self.sheet.playback.is_asking()
     }
 
-    /// Draws the box behind all that is there, and the heading.
+    /// Draws the card's box behind its existing shapes, and then its heading.
     pub(super) fn frame(&mut self, heading: Heading) {
         let symptom = heading.mark.as_ref().map(|mark| mark.severity);
         let frame = symbols::card(self.ports.rect, heading.is_down, symptom.map(severity_ink));
@@ -199,7 +200,7 @@ impl<'c, 'w> Card<'c, 'w> {
         self.sheet.part(&self.node.name, rect, words, heading.click);
     }
 
-    /// Places for that many rows, from the top of a room.
+    /// Divides `room` into `count` rows, from the top.
     pub(super) fn rows_in(room: Rect, count: usize) -> impl Iterator<Item = Rect> {
         let pitch = room.h / count.max(1) as f64;
         let gap = if count > 1 { (0.16 * pitch).min(10.0) } else { 0.0 };
@@ -217,17 +218,17 @@ impl<'c, 'w> Card<'c, 'w> {
         ((0.74 * height).round(), height)
     }
 
-    /// Adds a tile that stands still. A named record is left out, because it travels.
+    /// Adds a static tile for `record`. Skips a record that the lesson names, because its tile is animated separately.
     pub(super) fn tile(&mut self, record: RecordId, rect: Rect) {
         if self.sheet.named.iter().all(|(id, _)| *id != record) {
             self.tiles.push(self.sheet.tile(record, 0, rect));
         }
     }
 
-    /// Adds the newest records from the left of a strip, as many as fit.
+    /// Fills `strip` from the left with the tiles of as many `records` as fit.
     pub(super) fn strip(&mut self, strip: Rect, records: impl Iterator<Item = RecordId>) {
         let (width, named) = ((0.8 * strip.h).round(), self.sheet.named.clone());
-        // The first place is that of the named records.
+        // The first slot is reserved for the named records.
         let places = u8::from(!named.is_empty())..((strip.w + 2.0) / (width + 2.0)) as u8;
         for (place, record) in places.zip(records.filter(|record| named.iter().all(|(id, _)| id != record))) {
             self.tile(
@@ -237,8 +238,8 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// A running total for the description. While the run plays it has two significant digits, so that the words of a
-    /// part do not change ten times a second.
+    /// Rounds a running total down to two significant digits while the run plays, so that the description of a part
+    /// does not change ten times a second.
     pub(super) fn total(&self, number: u64) -> u64 {
         let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
         if self.sheet.playback.is_playing() {
@@ -248,7 +249,7 @@ impl<'c, 'w> Card<'c, 'w> {
         }
     }
 
-    /// A small text that is centred on the y of a point.
+    /// Returns a small label at `at`, centred vertically on that point.
     pub(super) fn small(&self, at: Point, text: impl Into<String>) -> Label {
         text_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
     }

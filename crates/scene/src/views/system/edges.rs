@@ -13,12 +13,12 @@ use partitura_engine::sim::Focus;
 use partitura_run::projections::system::{Party, Passage, RegionTraffic};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
-/// Records that are sent and not stored for this long, beyond `linger.ms`, do not pass.
+/// An edge shows no traffic to a partition once a sent record has gone unstored for this long beyond `linger.ms`.
 const STUCK_US: Micros = 700_000;
 
-/// The part of an edge between two rows. `None` is the middle of a card.
+/// One line of an edge, from a row of one card to a row of the next. A row of `None` means the middle of the card.
 pub(super) struct Strand<'w> {
-    /// The place of its edge in the graph.
+    /// The index of the strand's edge in the graph.
     pub(super) edge: usize,
     pub(super) rows: [Option<RowOf>; 2],
     pub(super) courses: Vec<Course>,
@@ -26,7 +26,7 @@ pub(super) struct Strand<'w> {
     per_s: f64,
 }
 
-/// Records between a row of one card and a row of the next.
+/// A row of one card, a row of the next card, and the traffic between them, if any.
 type Stretch<'w> = ([Option<RowOf>; 2], Option<&'w Passage>);
 
 /// Draws all edges with their dots, and returns their strands.
@@ -40,7 +40,7 @@ pub(super) fn draw<'w>(
         .flat_map(|edge| strands(sheet, graph, edge, ports))
         .collect();
     let topics = graph.nodes.iter().filter(|node| matches!(node.part, Part::Topic));
-    // The scale is that of the scenario, so that an edge which gets thinner stays thinner.
+    // The scale includes the scenario's configured rates, so that an edge stays thinner when its throughput drops.
     let highest = topics
         .map(|node| usual_rate(node.focus))
         .chain(strands.iter().map(|strand| strand.per_s));
@@ -82,7 +82,7 @@ pub(super) fn draw<'w>(
     strands
 }
 
-/// The dots of a strand. They run on in a lane of `to`, up to its pile.
+/// Draws the dots that move along a strand. They continue inside a lane of `to`, up to its backlog.
 fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
     let mut courses = strand.courses.clone();
     if let Some(row) = strand.rows[1]
@@ -93,7 +93,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
         courses.push(Course::Arc(Point::new(row.free.0, y), Point::new(row.free.1, y), 0.0));
     }
     let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
-    // Of many partitions in one strand, a few have enough records for its dots.
+    // If a strand carries many partitions, a few of them supply enough records for its dots.
     let passages = strand
         .passages
         .iter()
@@ -108,7 +108,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
     sheet.stream(&courses, width, passed.into_iter());
 }
 
-/// The strands of an edge. Things that share a row share a strand.
+/// Returns the strands of an edge, one for each pair of drawn rows, from top to bottom.
 fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports]) -> Vec<Strand<'w>> {
     let (from, to) = graph.edges[edge];
     let traffic = sheet.run.projections().system.of(graph.nodes[to].region);
@@ -123,7 +123,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
     let mut strands: Vec<Strand> = Vec::new();
     for ([left, right], passage) in stretches {
         let drawn = |row: Option<RowOf>, card: usize| Some(ports[card].row(row?)?.of);
-        // With several readers, a strand for each lane would be a thicket.
+        // With several readers, a strand for each lane would clutter the map.
         let rows = [drawn(left.filter(|_| !is_shared), from), drawn(right, to)];
         let index = strands
             .iter()
@@ -147,7 +147,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
     strands
 }
 
-/// Who writes the node that this one feeds.
+/// Returns the `Party` under which the writes of `node` are counted.
 pub(super) fn writer(node: &Node) -> Party {
     match node.part {
         Part::System(system) => Party::System(system),
@@ -156,7 +156,7 @@ pub(super) fn writer(node: &Node) -> Party {
     }
 }
 
-/// The topic of a group's retries or dead letters.
+/// Returns the id of the group's retry or dead-letter topic for `role`, or `None` if that topic does not exist.
 pub(super) fn side_topic(group: Focus, role: Role) -> Option<TopicId> {
     group
         .authoritative_image()
@@ -216,7 +216,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
         (_, Part::Sink) => into_row(Party::Group(to.focus.group), to.focus.topic_id(), None),
         (_, Part::System(System::Mirror)) => into_row(Party::System(System::Mirror), to.focus.topic_id(), None),
         (Part::Producers, Part::System(system)) => {
-            // The other brokers get the records that Kafka gets. Before a move to Kafka, only they get them.
+            // The other message brokers get the same records as Kafka. Before a migration to Kafka, only they get them.
             let mut sent = into_row(Party::Producers, from.focus.topic_id(), Some(RowOf::Rest));
             if to.focus.migration().is_some() {
                 sent = vec![([None, Some(RowOf::Rest)], traffic.of_system(*system))];
@@ -227,7 +227,8 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
     }
 }
 
-/// The line of a strand. `shift` moves an end that is in no row, so that the strands lie side by side there.
+/// Returns the segments of a strand's line. `shift` moves an end that is in no row, so that the strands run side by
+/// side there.
 fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: Option<f64>, gap: f64) -> Vec<Course> {
     let y_of = |row: Option<RowOf>, ports: &Ports| match row.and_then(|row| ports.row(row)) {
         Some(row) => row.rect.centre().y,
@@ -256,7 +257,7 @@ fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: 
     ]
 }
 
-/// The kind of restore that uses the edge between two nodes now.
+/// Returns the kind of state restore that is running over the edge from `from` to `to`, if any.
 fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
     let (group, kind) = match (&from.part, &to.part) {
         (Part::Topic, Part::Group) => (to, Restore::Replay),
@@ -266,7 +267,7 @@ fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
     restored_share(group.focus, kind).map(|_| kind)
 }
 
-/// A band with arrows towards the group. From its changelog, they point backwards.
+/// Draws a state restore as a band with arrows towards the group. For a changelog, the arrows point against the edge.
 fn restoring(courses: &[Course], from: Restore, width: f64) -> Vec<Shape> {
     let (mut band, mut arrows) = (PathData::default(), PathData::default());
     let ahead = if from == Restore::Changelog { -0.02 } else { 0.02 };

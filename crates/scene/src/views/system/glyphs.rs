@@ -4,7 +4,7 @@ use partitura_draw::symbols::{machines, plug};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
 use partitura_engine::base::System;
 
-/// The symbol of a system, in the middle of the room.
+/// Draws the symbol of `system`, centred in `room`.
 pub(super) fn system(system: System, room: Rect) -> Vec<Shape> {
     let (centre, size) = (room.centre(), (0.42 * room.w.min(room.h)).min(34.0));
     let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
@@ -19,7 +19,7 @@ pub(super) fn system(system: System, room: Rect) -> Vec<Shape> {
                 .into_iter()
                 .for_each(|y| path.add_lines(&[at(-0.4, y), at(0.4, y)]));
         }
-        // A thing and its copy.
+        // A source topic, and an arrow to its remote topic.
         System::Mirror => {
             path.add_box(around(point(-0.8, 0.0), 0.7 * size, 0.9 * size), 0.12 * size);
             path.add_box(around(point(0.8, 0.0), 0.7 * size, 0.9 * size), 0.12 * size);

@@ -9,17 +9,17 @@ use partitura_engine::sim::{Command, Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 
-/// What a node is.
+/// The kind of a node of the map.
 #[derive(Debug, Clone)]
 pub(super) enum Part {
     /// All producers of a topic.
     Producers,
     Topic,
-    /// All topics in which one framework keeps its own data. The node has the focus of one of them.
+    /// All internal topics of one framework. The node's focus is one of them.
     Internal,
     /// A consumer group with its application, which may be a stream step.
     Group,
-    /// With its place among the share groups.
+    /// A share group, with its index among the topic's share groups.
     ShareGroup(u8, ShareGroupView),
     /// All retry topics of a group.
     Retries,
@@ -27,7 +27,7 @@ pub(super) enum Part {
     /// The database or service that a group's application writes to.
     Sink,
     System(System),
-    /// The consumers of another broker.
+    /// The consumers of a message broker other than Kafka.
     ConsumersOf(System),
     /// A part of the board that no record reaches yet.
     Loose(PartId),
@@ -35,12 +35,12 @@ pub(super) enum Part {
 
 /// A part of the run.
 pub(super) struct Node<'w> {
-    /// The part's name after `part` in a lesson.
+    /// The name by which a lesson refers to the node, after the keyword `part`.
     pub(super) name: String,
     pub(super) part: Part,
     /// The part's topic and its group, in the world of its region.
     pub(super) focus: Focus<'w>,
-    /// A run with one region has only east.
+    /// The region of the part. A run with one region has only east.
     pub(super) region: Region,
 }
 
@@ -51,7 +51,7 @@ impl<'w> Node<'w> {
         all.filter(move |topic| topic.framework() == framework)
     }
 
-    /// The rows that it would like to have.
+    /// Returns the preferred number of rows of the node's card, at least 1.
     pub(super) fn rows(&self) -> usize {
         match &self.part {
             Part::Topic => self.focus.partition_count().max(self.focus.topic().partitions).into(),
@@ -67,12 +67,12 @@ impl<'w> Node<'w> {
         .max(1)
     }
 
-    /// Whether the topic is the first output of its application. Only that one can be a changelog.
+    /// Whether `topic` is the first output of this node's application. Only the first output can be a changelog.
     pub(super) fn writes_first(&self, topic: &Self) -> bool {
         self.focus.setup().outputs_of(self.focus.group).next() == Some(topic.focus.topic)
     }
 
-    /// Whether it is an application that keeps a count for each key.
+    /// Whether the node is an application that keeps a count for each key, without windows.
     pub(super) fn has_counts(&self) -> bool {
         let stream = self.focus.setup().stream_of(self.focus.group);
         matches!(self.part, Part::Group) && stream.has_counts() && stream.window_us == 0
@@ -83,11 +83,11 @@ impl<'w> Node<'w> {
 #[derive(Default)]
 pub(super) struct Graph<'w> {
     pub(super) nodes: Vec<Node<'w>>,
-    /// From the place of a node to that of the one that it feeds.
+    /// The edges, each as the index of a node and the index of the node that it feeds.
     pub(super) edges: Vec<(usize, usize)>,
     /// Pairs that are laid out like the ends of an edge, but are not connected.
     pub(super) neighbours: Vec<(usize, usize)>,
-    /// For each node: the part of the board that a click on it chooses. Empty in a lesson.
+    /// For each node: the part of the design board that a click on it selects. Empty in a lesson.
     pub(super) part_ids: Vec<Option<PartId>>,
 }
 
@@ -116,7 +116,7 @@ impl<'w> Graph<'w> {
         graph
     }
 
-    /// The nodes that the one at that index feeds, with their places.
+    /// Returns the nodes that the node at `index` feeds, with their indices.
     pub(super) fn fed_by(&self, index: usize) -> impl Iterator<Item = (usize, &Node<'w>)> {
         let own = self.edges.iter().filter(move |(from, _)| *from == index);
         own.map(|(_, to)| (*to, &self.nodes[*to]))
@@ -128,7 +128,7 @@ impl<'w> Graph<'w> {
         self.fed_by(index).map(|(_, node)| node).filter(is_reader).collect()
     }
 
-    /// The group whose changelog the topic at that index can be.
+    /// Returns the group whose first output is the topic at `index`, so that the topic may be its changelog.
     pub(super) fn writer_of(&self, index: usize) -> Option<&Node<'w>> {
         let writers = self.edges.iter().filter(|(_, to)| *to == index);
         writers
@@ -143,7 +143,7 @@ impl<'w> Graph<'w> {
             .any(|(from, to)| *to == index && self.readers_of(*from).len() > 1)
     }
 
-    /// The place of a node, which is added if it is new.
+    /// Returns the index of a node, and adds the node if it is new.
     pub(super) fn node(&mut self, name: &str, part: Part, focus: Focus<'w>, region: Region) -> usize {
         let is_same = |node: &Node| node.name == name_in(region, name) && node.part.is_like(&part);
         self.nodes.iter().position(is_same).unwrap_or_else(|| {
@@ -179,7 +179,7 @@ impl<'w> Graph<'w> {
         let regions = &world.setup().systems.regions;
         for topic in world.topics().filter(|topic| topic.framework().is_none()) {
             let name = &topic.topic().name;
-            // Only one region is active at first. What the other one lacks would only be empty boxes.
+            // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
             let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_copy(name);
             let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
             if region == Region::West && !regions.concerns(name) || is_spare && is_empty() {
@@ -209,7 +209,7 @@ impl<'w> Graph<'w> {
         }
     }
 
-    /// The node of a topic, or that of its framework.
+    /// Returns the index of the topic's node, and adds it if needed. The internal topics of a framework share one node.
     fn topic_node(&mut self, topic: Focus<'w>, region: Region) -> usize {
         match topic.framework() {
             Some(framework) => self.node(&format!("topics of {framework}"), Part::Internal, topic, region),
@@ -217,7 +217,8 @@ impl<'w> Graph<'w> {
         }
     }
 
-    /// Adds a topic with all that writes it, apart from applications and MirrorMaker.
+    /// Adds a topic and everything that writes to it, except applications and MirrorMaker. Returns the index of the
+    /// topic's node.
     fn add_topic(&mut self, topic: Focus<'w>, region: Region) -> usize {
         let (name, setup) = (&topic.topic().name, topic.setup());
         let place = self.node(name, Part::Topic, topic, region);
@@ -242,7 +243,7 @@ impl<'w> Graph<'w> {
         place
     }
 
-    /// Adds a group with all that its application writes.
+    /// Adds a group and everything that its application writes to. Returns the index of the group's node.
     pub(super) fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
         let (name, application) = (group.group().name(), &group.group().application);
         let place = self.node(name, Part::Group, group, region);
@@ -268,7 +269,7 @@ impl<'w> Graph<'w> {
         place
     }
 
-    /// MirrorMaker runs in the region that it writes to.
+    /// Adds each MirrorMaker between its source topic and its remote topic, in the region that it writes to.
     fn add_mirrors(&mut self, east: &'w World) {
         for region in Region::ALL {
             let topic = |graph: &Self, region: Region, of: fn(&'w World) -> Option<Focus<'w>>| {
@@ -324,7 +325,7 @@ impl Part {
     }
 }
 
-/// The parts of west have its name in front.
+/// Returns `name`, prefixed with `west` for a part of the west region.
 fn name_in(region: Region, name: &str) -> String {
     if region == Region::West {
         format!("west {name}")
@@ -339,14 +340,15 @@ fn is_used(group: Focus) -> bool {
     group.own_apps().next().is_some() || group.reads().processed > 0 || is_real || real_outputs(group).next().is_some()
 }
 
-/// The topics that real producers write for a group.
+/// Returns the topics that real producers, outside the simulation, write to on behalf of `group`.
 pub(super) fn real_outputs(group: Focus<'_>) -> impl Iterator<Item = Focus<'_>> {
     let topics = group.has_external_clients().then(|| group.world().topics());
     let topics = topics.into_iter().flatten();
     topics.filter(move |topic| topic.real_producers_for(Some(group.group)).next().is_some())
 }
 
-/// Each application has effects. Their place is drawn if the run does something with it.
+/// Whether the group's sink is drawn. Every application has a sink, but it is shown only if it has a name,
+/// deduplicates, is down, or is the target of an action.
 fn has_sink(group: Focus) -> bool {
     let is_switched = |(_, command): &(_, Command)| {
         let (name, command) = command.split();

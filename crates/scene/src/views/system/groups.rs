@@ -1,4 +1,4 @@
-//! The cards of those that read: a group, a share group, and the consumers of another broker.
+//! The cards of consumers: a group, a share group, and the consumers of a message broker other than Kafka.
 
 use super::card::{Card, Heading, Row, RowOf};
 use super::graph::real_outputs;
@@ -24,16 +24,17 @@ use partitura_run::projections::system::{Party, Passage};
 use partitura_run::symptom::Severity;
 use tiny_sort::stable::sort_by_key;
 
-/// A row of such a card.
+/// A consumer, as a row of its group's card.
 struct Member<'w> {
     look: ConsumerLook,
-    /// What it reads.
+    /// The traffic of the partitions that the consumer reads.
     passages: Vec<&'w Passage>,
-    /// The records that wait for it, if they are drawn here.
+    /// The consumer's backlog in records, or 0 if the backlog is not drawn in this row.
     waiting: u64,
 }
 
-/// If other groups read the same topic, its lanes cannot say whose pile they have. So each consumer shows its own.
+/// Draws the card of a consumer group. If other groups read the same topic, the topic's lanes cannot show each group's
+/// backlog, so each consumer shows its own.
 pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
     let (name, application, symptoms) = (group.group().name(), &group.group().application, card.symptoms(group));
@@ -141,7 +142,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     });
 }
 
-/// Why an application does not work although its group is healthy.
+/// Returns the symptom that stops an application although its group is healthy, if any.
 fn standstill(group: Focus) -> Option<SymptomMark> {
     let (label, sentence) = if group.own_apps().any(|(_, app)| app.waits_for_schema()) {
         ("no schema", "It waits for the registry.")
@@ -162,7 +163,7 @@ fn standstill(group: Focus) -> Option<SymptomMark> {
     })
 }
 
-/// The records of all its topics that the group has not committed.
+/// Returns the group's lag by committed offsets, summed over all its topics.
 fn committed_lag(group: Focus) -> u64 {
     let topics = group.setup().topics_of(group.group).into_iter();
     let ids = topics.map(|topic| group.world().on_topic(topic)).flat_map(|topic| {
@@ -242,7 +243,8 @@ impl Member<'_> {
     }
 }
 
-/// If there is no room for all, the worst come first, and the last row stands for all others.
+/// Draws a row for each member. If not all fit, those with the worst symptoms come first, and the last row represents
+/// the rest.
 fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
     if card.max_rows == 1 && members.len() > 1 {
         return draw_as_discs(card, &members, room);
@@ -299,7 +301,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
     }
 }
 
-/// In a single row, each consumer is a small disc. One with a symptom has a cross.
+/// Draws all members as small discs in a single row. A member with a symptom is drawn as a cross.
 fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
     let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
     for (index, Member { look, .. }) in members.iter().enumerate() {

@@ -1,4 +1,5 @@
-//! A lane of a card, with the pile of records that wait in it. It has the scale and the bar of *Flow*.
+//! Draws a lane of a card, with the backlog of records that wait in it. The scale and the bar are those of the *Flow*
+//! view.
 
 use super::card::{Card, Row, RowOf};
 use crate::symptom_marks::severity_ink;
@@ -10,30 +11,30 @@ use partitura_format::grouped;
 use partitura_run::projections::traffic::RecordId;
 use partitura_run::symptom::Severity;
 
-/// What a lane shows.
+/// The data for one lane of a card, such as a partition or a retry topic.
 pub(super) struct Lane<'w> {
     pub(super) of: RowOf,
     pub(super) label: String,
-    /// The records in its pile.
+    /// The number of records in the lane's backlog.
     pub(super) waiting: u64,
     /// The number of records at the front of the backlog that were processed before.
     pub(super) again: u64,
-    /// The records of its log, also those that were read. They are drawn behind the pile.
+    /// The number of records in the log, including those already read. They are drawn behind the backlog.
     pub(super) kept: u64,
     pub(super) records: Records<'w>,
     pub(super) symptom: Option<Severity>,
 }
 
-/// Where the records of a pile are found.
+/// The source of the records that are drawn in a lane's backlog.
 pub(super) enum Records<'w> {
-    /// In a log, from one offset to before another.
+    /// The records of a log, from the first offset up to but excluding the second.
     Log(&'w Log, Offset, Offset),
-    /// The first ones.
+    /// An explicit list of the first records.
     Listed(Vec<RecordId>),
 }
 
 impl Lane<'_> {
-    /// A lane with these records at its front.
+    /// Creates a lane with a backlog of `waiting` records, the first of which are `records`.
     pub(super) fn listing(of: RowOf, label: String, waiting: u64, records: impl Iterator<Item = RecordId>) -> Self {
         Self {
             of,
@@ -48,10 +49,10 @@ impl Lane<'_> {
 }
 
 const MAX_TILES: usize = 9;
-/// The records that colour the bar of a pile.
+/// The approximate number of records that are sampled to colour the bar of a backlog.
 const STRIPES: u64 = 16;
 
-/// The records of a log from one offset to before another.
+/// Returns the ids of the records of `log` with offsets in `from..to`.
 pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Iterator<Item = RecordId> {
     let records = log.entries_from(from).flat_map(LogEntry::records);
     let records = records
@@ -61,7 +62,7 @@ pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Itera
 }
 
 impl Card<'_, '_> {
-    /// Fills the body with lanes. A pile of `half` records is about half as long as its lane.
+    /// Fills the card's body with lanes. A backlog of `half` records is about half as long as its lane.
     pub(super) fn lanes(&mut self, lanes: &[Lane], half: f64) {
         for (lane, rect) in lanes.iter().zip(Self::rows_in(self.body, lanes.len())) {
             self.lane(lane, rect, half);
@@ -134,7 +135,8 @@ impl Card<'_, '_> {
         });
     }
 
-    /// The colours of a bar: for some of its records, the number of those in front, and their look.
+    /// Samples a backlog to colour its bar. Returns for each sample the number of records in front of it, its colour,
+    /// and whether it is dimmed.
     fn stripes(&self, log: &Log, from: Offset, to: Offset, waiting: u64, tiles: u64) -> Vec<(u64, Colour, bool)> {
         if waiting <= tiles {
             return Vec::new();

@@ -1,7 +1,7 @@
-//! Gives each node a place, so that the map fills its room.
+//! Positions the nodes so that the map fills the available space.
 //!
-//! A [`Band`] has the nodes of one region that are connected. The bands are stacked,
-//! and stretched to the room. If they do not fit, the nodes get fewer rows.
+//! A [`Band`] holds the connected nodes of one region. The bands are stacked and stretched to fit. If they are too
+//! tall, the nodes get fewer rows.
 
 use super::band::Band;
 use super::graph::{Graph, Node, Part};
@@ -12,24 +12,24 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// The usual heights in pixels, before the map is stretched: of a heading, a row, and the counts of a store.
+/// The heights in pixels of a heading, a row and a state store, before the map is stretched.
 const HEAD: f64 = 46.0;
 const ROW: f64 = 36.0;
 pub(super) const STORE: f64 = 96.0;
-/// How far the heights may shrink and grow.
+/// The minimum and maximum factor by which heights are scaled.
 const STRETCH: (f64, f64) = (0.64, 2.1);
-/// The width of a gap between two columns, where that of a topic is 12.
+/// The width of the gap between two columns, in layout units. A topic is 12 units wide.
 const GAP: f64 = 4.4;
-/// The fewest and the most pixels for one such unit of width.
+/// The minimum and maximum number of pixels for one layout unit of width.
 const UNIT: (f64, f64) = (5.6, 27.0);
 const MARGIN: f64 = 10.0;
 
-/// All that the layout knows of a node.
+/// The properties of a node that affect the layout.
 #[derive(Debug, Clone, Copy, PartialEq)]
 struct Footprint {
-    /// In the units of [`GAP`].
+    /// The width in layout units, as for [`GAP`].
     width: f64,
-    /// `None` for a node of a fixed height.
+    /// The preferred number of rows; `None` for a node of a fixed height.
     rows: Option<usize>,
     has_store: bool,
     region: Region,
@@ -62,7 +62,7 @@ impl Footprint {
     }
 }
 
-/// What a layout is made from.
+/// The input of a layout, which is also its cache key.
 #[derive(Debug, Clone, PartialEq)]
 struct Request {
     nodes: Vec<Footprint>,
@@ -70,28 +70,29 @@ struct Request {
     room: (f64, f64),
 }
 
-/// The places of the map.
+/// The positions of the nodes and edges of the map.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct MapLayout {
-    /// In the order of the graph's nodes.
+    /// The bounds of each node, in the order of the graph's nodes.
     pub(super) nodes: Vec<Rect>,
-    /// In the order of its edges: the y at which one passes the columns between its ends.
+    /// For each edge of the graph: the y at which it passes the columns between its ends, or `None` if it skips none.
     pub(super) passes: Vec<Option<f64>>,
-    /// The most partitions or consumers that have a row in one node.
+    /// The maximum number of rows (partitions or consumers) in one node.
     pub(super) max_rows: usize,
     /// The width of the gap between two columns.
     pub(super) gap: f64,
-    /// The map is larger than the room if even the smallest nodes do not fit.
+    /// The width and height of the map. They exceed the available space if even the smallest nodes do not fit.
     pub(super) size: (f64, f64),
 }
 
 impl MapLayout {
-    /// Whether each node has only a single row. Then the map leaves out what only flickers.
+    /// Whether each node has only a single row. The map then omits details that would only flicker.
     pub(super) fn is_overview(&self) -> bool {
         self.max_rows == 1
     }
 
-    /// The graph changes seldom, and the map is drawn ten times a second. So the last layouts are kept.
+    /// Returns the layout of `graph` for the available size. The last layouts are cached, because the graph seldom
+    /// changes and the map is drawn ten times a second.
     pub(super) fn of(graph: &Graph, room: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;
         thread_local!(static LAST: RefCell<Vec<(Request, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
@@ -113,7 +114,7 @@ impl MapLayout {
 }
 
 impl Request {
-    /// Tries the most rows first. Many small bands may stand in two blocks, side by side.
+    /// Returns the layout with the most rows that fits. Many small bands may be split into two blocks, side by side.
     fn lay_out(&self) -> MapLayout {
         let tries = [(12, 1), (8, 1), (6, 1), (4, 1), (4, 2), (3, 1), (3, 2), (1, 1), (1, 2)];
         let fitting = tries.into_iter().find_map(|(max_rows, blocks)| {
@@ -124,7 +125,7 @@ impl Request {
         fitting.unwrap_or_else(|| self.stacked(1, 1))
     }
 
-    /// The places of the nodes of each band. Those of east come first.
+    /// Returns the node indices of each connected component within a region, east first.
     fn members(&self) -> Vec<Vec<usize>> {
         let mut band_of: Vec<usize> = (0..self.nodes.len()).collect();
         let within = self
@@ -159,7 +160,7 @@ impl Request {
             .map(|members| self.band(members, max_rows))
             .collect();
         let has_regions = self.nodes.iter().any(|node| node.region == Region::West);
-        // The frame of a region needs room for its name.
+        // The frame of a region needs space for its name.
         let (between, margin) = match max_rows {
             _ if has_regions => (62.0, 2.0 * MARGIN),
             1 => (8.0, MARGIN),
@@ -213,7 +214,7 @@ impl Request {
         layout
     }
 
-    /// The widths of a block's columns. Each is that of its widest node.
+    /// Returns the width of each column of a block, which is the width of its widest node.
     fn columns(&self, block: &[Band]) -> Vec<f64> {
         let mut columns: Vec<f64> = Vec::new();
         for (node, column, ..) in block.iter().flat_map(|band| &band.nodes) {

@@ -1,7 +1,7 @@
-//! The map of the view *System*: all parts of a run as one graph, from left to right.
+//! The map of the *System* view: all parts of a run as one graph, from left to right.
 //!
-//! `graph` says which parts there are, and `layout` gives each a place. A part draws itself as a `Card`, and says
-//! where its rows are. `edges` joins the rows, and `trail` moves the named records over them.
+//! `graph` lists the parts, and `layout` positions them. Each part draws itself as a `Card`, and reports where its rows
+//! are. `edges` joins the rows, and `trail` moves the records that a lesson names along the edges.
 
 mod band;
 mod board;
@@ -80,7 +80,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
 }
 
-/// The title of a card that has a name. A title that is cut keeps what differs from these.
+/// Returns the title of a node that has a name of its own, or else an empty string. A shortened title keeps the part
+/// that differs from the other titles.
 fn name_of(node: &Node) -> String {
     match &node.part {
         Part::Producers => sources::real_names(node.focus).unwrap_or_default(),
@@ -91,7 +92,7 @@ fn name_of(node: &Node) -> String {
     }
 }
 
-/// A part moves to its new place when another one is added.
+/// Eases the bounds of a part towards `to`, so that the part glides when the layout changes.
 fn eased(sheet: &mut Sheet, name: &str, to: Rect) -> Rect {
     let part = number_of(name);
     let [x, y, w, h] =
@@ -99,7 +100,7 @@ fn eased(sheet: &mut Sheet, name: &str, to: Rect) -> Rect {
     Rect::new(x, y, w, h)
 }
 
-/// A number that stays with a name when other parts come and go.
+/// Hashes a name to an animation id that stays the same when other parts come and go.
 fn number_of(name: impl std::hash::Hash) -> u32 {
     use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
     BuildHasherDefault::<DefaultHasher>::default().hash_one(name) as u32

@@ -13,10 +13,11 @@ use partitura_engine::trace::Region;
 use partitura_format::{bytes_down, counted, grouped};
 use partitura_lesson::Detail;
 
-/// The most characters of a `client.id` in a tooltip. The card cuts it to its own width.
+/// The maximum number of characters of a `client.id` in a tooltip. The card shortens it further to its own width.
 const LONGEST_ID: usize = 100;
 
-/// The real producers on the card: `shop and 2 more`. Those that write for a group are a part of that group.
+/// Returns the title for a topic's real producers, such as `shop and 2 more`, or `None` if it has none. Producers that
+/// write on behalf of a group belong to that group's card.
 pub(super) fn real_names(topic: Focus) -> Option<String> {
     let mut all = topic.real_producers_for(None);
     let first = client_name(&topic, all.next()?, LONGEST_ID);
@@ -81,7 +82,7 @@ pub(super) fn draw(card: &mut Card) {
         counted(producers as u64, "producer"),
         real.as_deref().unwrap_or(&setup.producer.client_id),
     );
-    // A lesson counts its producers, and the board names them.
+    // A lesson shows the number of producers, and the design board shows their name.
     let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
     facts.extend(is_named.then(|| count.clone()));
     card.frame(Heading {
@@ -92,7 +93,7 @@ pub(super) fn draw(card: &mut Card) {
     });
 }
 
-/// A record as an area, in front of an opening of `max.request.size`.
+/// Draws a record in front of an opening for `max.request.size`, both with areas in proportion to their bytes.
 fn record_and_gate(card: &mut Card, room: Rect) {
     let (setup, y) = (card.focus.topic(), room.centre().y);
     let (bytes, limit) = (

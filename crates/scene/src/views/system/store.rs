@@ -1,4 +1,4 @@
-//! The state store of an application that counts: a column for each key, as high as its count.
+//! Draws the state store of a counting application as a bar chart: one bar for each key, as high as its count.
 
 use super::card::Card;
 use partitura_draw::{Ink, PathData, Point, Rect, symbols};
@@ -6,10 +6,11 @@ use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_format::grouped;
 
-/// The most keys that have a column.
+/// The maximum number of keys that get a bar.
 const COLUMNS: usize = 6;
 
-/// The right count of each subject. That of a merge is the sum over the counts that it reads.
+/// Returns the expected count of each unsalted key. For a merge, this is the sum over the counting applications that it
+/// reads from.
 fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
     let (group, setup) = (card.focus, card.focus.setup());
     let counters = match group.group().application.stream.operation {
@@ -23,8 +24,8 @@ fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
     right
 }
 
-/// Draws the columns into the room. A dashed outline is the right count, so what is missing is empty, and what is
-/// counted twice stands above it. Returns the same in words.
+/// Draws a bar for each key into `room`. A dashed outline marks the expected count, so missing records leave a gap and
+/// duplicates rise above it. Returns a text description of each bar.
 pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
     let group = card.focus;
     let running = || {
@@ -32,7 +33,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
             .own_apps()
             .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
     };
-    // A column has all salted keys of its subject.
+    // A bar sums all salted variants of its key.
     let count_of = |subject| {
         let counts = running()
             .flat_map(|(_, app)| app.stores())
@@ -51,7 +52,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
         .map(|(_, count, right)| *count.max(right))
         .max()
         .unwrap_or(0) as f64;
-    // The columns grow for ever, and never reach the top.
+    // The counts grow without limit, so the scale keeps the bars below the top.
     let per_record = (floor - room.y - 12.0).max(0.0) / (highest + 6.0);
     let pitch = room.w / columns.len().max(1) as f64;
     let mut words = Vec::new();

@@ -83,7 +83,7 @@ fn note(card: &Card, system: System) -> String {
     note.unwrap_or_default()
 }
 
-/// What is wrong with a system that runs.
+/// Returns the symptom of a system that is running, if it has one.
 fn mark(card: &Card, system: System) -> Option<SymptomMark> {
     let world = card.focus.world();
     let label = match system {
@@ -107,7 +107,7 @@ fn mark(card: &Card, system: System) -> Option<SymptomMark> {
     })
 }
 
-/// The place of an application's effects, with the last records that it has got.
+/// Draws the sink that an application writes to, with the last records that it has received.
 pub(super) fn draw_sink(card: &mut Card) {
     let (group, effects) = (card.focus, card.focus.sink());
     let passages = group
@@ -129,7 +129,7 @@ pub(super) fn draw_sink(card: &mut Card) {
     heading.facts.extend(
         (effects.repeated > 0 && card.may_tell()).then(|| format!("{} stored twice", grouped(effects.repeated))),
     );
-    // A count that comes again only replaces its row.
+    // A duplicate count only overwrites its row, so it does no harm.
     let has_counts = group
         .setup()
         .writers_of(group.topic)
@@ -142,11 +142,11 @@ pub(super) fn draw_sink(card: &mut Card) {
     draw_database(card, heading, last.into_iter().map(|(_, record)| record));
 }
 
-/// A cylinder with its newest rows on top.
+/// Draws a database as a cylinder, with its newest rows on top.
 fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
     let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
     card.shapes.extend(shapes);
-    // The heading stands below the lid.
+    // The heading goes below the cylinder's lid.
     let head = card.body.y - card.ports.rect.y;
     card.body = Rect::new(card.body.x, side.y + head, card.body.w, (side.h - head).max(0.0));
     let lines = ((card.body.h + 3.0) / 21.0) as usize;

@@ -1,4 +1,4 @@
-//! The cards of a topic, of a framework's own topics, of a group's retry topics, and of its dead letters.
+//! The cards of a topic, of a framework's internal topics, and of a group's retry topics and dead-letter topic.
 
 use super::card::{Card, Heading, RowOf};
 use super::graph::{Node, Part};
@@ -22,10 +22,10 @@ use partitura_run::symptom::{Severity, Symptom, SymptomArea, SymptomKind, Sympto
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
-/// A pile of this many records comes and goes with each batch.
+/// A backlog of up to this many records comes and goes with each batch, and is not treated as lag.
 const PASSING: u64 = 9;
 
-/// The log of a partition: that of its leader, or else the longest on any disk.
+/// Returns the leader's replica of a partition, or else the replica with the highest log end offset on any broker.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
     let leader = world
         .authoritative_image()
@@ -35,7 +35,8 @@ pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
     leader.or_else(|| replicas().max_by_key(|replica| replica.log().end()))
 }
 
-/// The next offset of each partition that a running consumer of the group has, with that consumer.
+/// Returns each partition that a running consumer of the group owns, with the next offset to process and the consumer's
+/// number.
 pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
     let running = group
         .own_apps()
@@ -52,7 +53,8 @@ pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
     positions
 }
 
-/// How far a group has come with rebuilding its state from that kind of topic, from 0 to 1.
+/// Returns the progress of the group's state restore, from 0 to 1. `None` unless a restore of the kind `from` is
+/// running.
 pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     let running = group
         .own_apps()
@@ -63,7 +65,7 @@ pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / all.max(1) as f64)
 }
 
-/// A reader of a topic, and where it is.
+/// A group or share group that reads a topic, with its positions.
 struct Reader<'n, 'w> {
     node: &'n Node<'w>,
     positions: Vec<(PartitionId, Offset, u8)>,
@@ -72,7 +74,7 @@ struct Reader<'n, 'w> {
 }
 
 impl Reader<'_, '_> {
-    /// The next offset that it reads, and the highest that it has reached.
+    /// Returns the next offset that the group reads in the partition, and the highest offset that it has ever reached.
     fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> (Offset, Offset) {
         let focus = self.node.focus;
         if let Part::ShareGroup(_, group) = &self.node.part {
@@ -96,7 +98,7 @@ impl Reader<'_, '_> {
             .find(|(other, ..)| *other == id)
             .map(|(_, position, _)| *position);
         let committed = || focus.committed_offset(focus.group().name(), id).flatten();
-        // A group that has not begun may begin at the end.
+        // A group that has not processed anything yet may start at the end of the log.
         let first = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
             replica.high_watermark()
         } else {
@@ -106,7 +108,8 @@ impl Reader<'_, '_> {
     }
 }
 
-/// A lane has the pile of the reader that is furthest behind. Without a reader, it has all its records.
+/// Draws a topic with a lane for each partition. A lane shows the backlog of the reader with the most lag, or all its
+/// records if there is no reader.
 pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Node>) {
     let topic = card.focus;
     let readers: Vec<Reader> = readers
@@ -186,7 +189,8 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     });
 }
 
-/// Waiting records are on the card of the producers, and a lag is on that of its group.
+/// Returns the symptom to show on a topic's card. Records that wait to be sent are shown on the producers' card
+/// instead, and lag on the group's.
 fn own_mark(symptoms: &Symptoms) -> Option<SymptomMark> {
     let is_own = |symptom: &&Symptom| {
         !symptom.partitions.is_empty()
@@ -196,7 +200,7 @@ fn own_mark(symptoms: &Symptoms) -> Option<SymptomMark> {
     symptoms.iter().find(is_own).map(SymptomMark::from)
 }
 
-/// One lane has the records of all these topics.
+/// Draws all internal topics of a framework as one card with a single lane.
 pub(super) fn draw_internal(card: &mut Card) {
     let topics: Vec<Focus> = card.node.folded().collect();
     let logs = topics.iter().flat_map(|topic| topic.longest_logs());
@@ -217,7 +221,8 @@ pub(super) fn draw_internal(card: &mut Card) {
     });
 }
 
-/// A click leads into the flow. West has none.
+/// Returns the click action of a card, which opens the *Flow* view. The west region has no *Flow* view, so its cards
+/// target the region instead.
 pub(super) fn click(card: &Card) -> Click {
     match card.node.region {
         Region::East => Click::to(Destination::flow(card.focus)),
@@ -225,7 +230,7 @@ pub(super) fn click(card: &Card) -> Click {
     }
 }
 
-/// The pile that fills half of a lane: the records of a few seconds.
+/// Returns the backlog, in records, that fills half of a lane: a few seconds of one partition's traffic.
 pub(super) fn half_pile(topic: Focus) -> f64 {
     (4.0 * usual_rate(topic) / f64::from(topic.topic().partitions.max(1))).max(25.0)
 }
@@ -239,7 +244,7 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
     });
     let front = front.max(log.start()).min(end);
     let waiting = match slowest {
-        // The offset of a transaction's marker is no record.
+        // A transaction marker takes an offset, but is not a record.
         Some(_) if front == end || records_between(log, front, end).next().is_none() => 0,
         Some(_) => end - front,
         None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
@@ -256,9 +261,10 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
     }
 }
 
-/// Leaves that many lanes. The last one stands for all others, and has the pile of the worst of them.
+/// Keeps the `most` worst lanes. The last one represents all remaining lanes, and shows the backlog of the worst of
+/// them.
 fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
-    // Small piles come and go all the time, and must not reorder the lanes.
+    // Small backlogs come and go all the time, and must not reorder the lanes.
     let size = |lane: &Lane| lane.waiting.max(31).ilog2();
     sort_by_key(lanes, |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(size(lane)))

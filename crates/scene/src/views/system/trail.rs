@@ -1,6 +1,7 @@
-//! The named records on the map. Each is as far as it has come, and so it stops where the fault is.
+//! Draws the records that a lesson names on the map. Each is at the furthest point that it has reached, so it stops
+//! where the fault is.
 //!
-//! A topic gives a record to each of its readers. So the record has a tile for each of them from there on.
+//! A topic delivers a record to each of its readers, so from there on the record has one tile for each reader.
 
 use super::card::{Ports, RowOf};
 use super::edges::{Strand, side_topic, writer};
@@ -11,10 +12,10 @@ use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Offset, System, TopicId};
 use partitura_run::projections::system::{Hop, Party, Trail};
 
-/// The most tiles of one record.
+/// The maximum number of tiles of one record.
 const MAX_TILES: usize = 8;
 
-/// A record in a node.
+/// The position of a record within a node.
 #[derive(Clone, Copy, Default)]
 struct Visit {
     row: Option<RowOf>,
@@ -25,10 +26,10 @@ struct Visit {
 struct Stop {
     node: usize,
     visit: Visit,
-    /// It is the same from one moment to the next.
+    /// Distinguishes the tiles of one record, and stays the same from one frame to the next.
     copy: u16,
     route: Vec<Point>,
-    /// Whether a reader has yet to take it from here.
+    /// Whether the record still waits in this topic for a reader.
     waits: bool,
     has_failed: bool,
 }
@@ -88,7 +89,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
 }
 
 impl Walk<'_, '_> {
-    /// Where the record is or was in a node; `None` if it has not come there.
+    /// Returns where the record is or was in `node`; `None` if it has not reached that node.
     fn visit(&self, node: &Node) -> Option<Visit> {
         let own = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
         let mut hops = own.map(|(_, hop)| *hop).rev();
@@ -136,7 +137,7 @@ impl Walk<'_, '_> {
         })
     }
 
-    /// Whether the last thing that the node's application did with the record was to hand it to its retries.
+    /// Whether the node's application last forwarded the record to a retry or dead-letter topic.
     fn is_sent_on(&self, node: &Node) -> bool {
         let (group, hops) = (node.focus.group, self.trail.hops.iter().rev());
         let is_own = |hop: &Hop| match *hop {
@@ -147,7 +148,7 @@ impl Walk<'_, '_> {
         matches!(last, Some(Hop::Sent(_, id)) if !node.focus.is_listed(id.topic))
     }
 
-    /// Follows the record from the last node of `path`, which has the nodes that it has passed.
+    /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
     fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, copy: u16, route: Vec<Point>) {
         let (graph, Some(&node)) = (self.graph, path.last()) else {
             return;
@@ -161,7 +162,7 @@ impl Walk<'_, '_> {
             .collect();
         let mut ways = 0;
         for (place, next) in (0_u16..).zip(next) {
-            // Each way has its own tile. The first way keeps the one that has come here.
+            // Each branch has its own tile. The first branch keeps the tile that arrived here.
             let branch = if is_topic { place } else { ways };
             let copy = if branch == 0 {
                 copy
@@ -209,7 +210,7 @@ impl Walk<'_, '_> {
         }
     }
 
-    /// The points of the strand between two visits.
+    /// Returns the points of the line from node `from` to node `to` that best matches the record's rows.
     fn way(&self, from: usize, left: Visit, to: usize, right: Visit) -> Vec<Point> {
         let drawn = |visit: Visit, node: usize| visit.row.and_then(|row| self.ports[node].row(row)).map(|row| row.of);
         let rows = [drawn(left, from), drawn(right, to)];
@@ -225,7 +226,7 @@ impl Walk<'_, '_> {
     }
 }
 
-/// The place of a tile in a card. In a lane, it is its place in the pile.
+/// Returns the bounds of a record's tile in a card. In a lane, they follow the record's position in the backlog.
 fn seat(ports: &Ports, visit: Visit) -> Rect {
     let Some(row) = visit.row.and_then(|row| ports.row(row)) else {
         return ports.seat;

@@ -7,7 +7,7 @@ use partitura_engine::log::Timestamp;
 use partitura_format::{clock_ms, clock_s};
 use std::f64::consts::TAU;
 
-/// Where each time is.
+/// The time axis, which maps timestamps to x positions.
 pub(super) struct Axis {
     from: Timestamp,
     size_us: i64,
@@ -24,7 +24,7 @@ pub(super) struct Axis {
 impl Axis {
     pub(super) fn new(sheet: &mut Sheet, model: &WindowsModel, bottom: f64) -> Self {
         let left = if sheet.is_narrow() { 8.0 } else { 20.0 };
-        // The last window needs room at its right for a late record.
+        // The last window needs space on its right for a late record.
         let span = (sheet.size.0 - 2.0 * left) / (WINDOWS as f64 + 0.08);
         let scrolled = (model.from / model.size_us) as f64 * span;
         let shift = (scrolled - sheet.ease(0, "scrolled", scrolled)).clamp(-span, span);
@@ -39,23 +39,23 @@ impl Axis {
         }
     }
 
-    /// The x of a time. One beyond the axis is at its end.
+    /// Returns the x of `time`, clamped to the ends of the axis.
     pub(super) fn x(&self, time: Timestamp) -> f64 {
         let windows = (time as f64 - self.from as f64) / self.size_us as f64;
         (self.origin + windows * self.span).clamp(self.left, self.right)
     }
 
-    /// The x of the start of a window, which can be beyond the axis while that scrolls.
+    /// Returns the x of a window's start, which can be outside the axis while the axis scrolls.
     pub(super) fn start_x(&self, start: Timestamp) -> f64 {
         self.origin + ((start - self.from) / self.size_us) as f64 * self.span
     }
 
-    /// Whether the axis reaches that time.
+    /// Whether `time` is before the right end of the axis.
     pub(super) fn has(&self, time: Timestamp) -> bool {
         self.x(time) < self.right
     }
 
-    /// A time as the timeline writes it, but shorter: `1:10`.
+    /// Formats `time` like the timeline, but without a leading zero: `1:10`.
     pub(super) fn words(&self, time: Timestamp) -> String {
         let write = if self.size_us % 1_000_000 == 0 {
             clock_s
@@ -89,7 +89,7 @@ impl Axis {
         self.draw_clock(sheet, Point::new(self.x(sheet.now.cast_signed()), y), radius, floor);
     }
 
-    /// The records arrive at the line below it.
+    /// Draws the clock at the current time, and below it the dashed line at which records arrive.
     fn draw_clock(&self, sheet: &mut Sheet, centre: Point, radius: f64, floor: f64) {
         let radius = radius.min(centre.x).min(sheet.size.0 - centre.x);
         let turn = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;

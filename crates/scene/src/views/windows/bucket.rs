@@ -1,21 +1,21 @@
-//! The shape of a bucket, its lid, and the places of the records in it.
+//! The shape of a window's bucket, its lid, and the positions of the records in it.
 
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 
-/// A bucket with more records than this shows a level in place of tiles.
+/// A bucket for more records than this shows a fill level instead of tiles.
 const MAX_TILES: u64 = 64;
 /// The angle of an open half of the lid, in radians from its closed position.
 const OPEN: f64 = 1.95;
-/// The room between the records and the wall.
+/// The space between the records and the bucket's wall, in pixels.
 const WALL: f64 = 4.0;
 
 /// A bucket that gets narrower towards its floor.
 pub(super) struct Bucket {
-    /// The rectangle is as wide as its mouth.
+    /// The bounding box, which is as wide as the bucket's opening.
     pub(super) rect: Rect,
-    /// By how much each wall leans in.
+    /// The horizontal distance by which each wall slopes inwards, from top to floor.
     lean: f64,
-    /// The records that fill it.
+    /// The number of records that fill the bucket.
     capacity: u64,
     /// The side of the square for one record.
     cell: f64,
@@ -35,7 +35,7 @@ impl Bucket {
         bucket
     }
 
-    /// Whether each record has a place of its own.
+    /// Whether the bucket shows a tile for each record, and not a fill level.
     pub(super) fn has_tiles(&self) -> bool {
         self.capacity <= MAX_TILES
     }
@@ -44,7 +44,7 @@ impl Bucket {
         self.cell
     }
 
-    /// By how much a wall has leaned in at that height above the floor.
+    /// Returns how far a wall is inset at `height` above the floor.
     fn lean_at(&self, height: f64) -> f64 {
         self.lean * (1.0 - height / self.rect.h)
     }
@@ -58,7 +58,8 @@ impl Bucket {
         })
     }
 
-    /// The centre of the record with that number, from 0. If the bucket shows a level, it is on that level.
+    /// Returns the centre of the record at index `number`. If the bucket shows a fill level, the point is on that
+    /// level.
     pub(super) fn place(&self, number: u64) -> Point {
         let (middle, floor) = (self.rect.centre().x, self.rect.bottom() - WALL);
         let mut rest = number;
@@ -72,7 +73,7 @@ impl Bucket {
         Point::new(middle, floor - self.level(number) - self.cell / 2.0)
     }
 
-    /// The point next to `place` at which a square with that side is within the walls, and below the lid.
+    /// Returns the point nearest to `place` at which a square of size `side` fits between the walls and below the lid.
     pub(super) fn holding(&self, place: Point, side: f64) -> Point {
         let room = self.rect.inset(side / 2.0 + WALL + 2.0);
         let x = place.x.min(room.right() - self.lean).max(room.x + self.lean);
@@ -83,7 +84,7 @@ impl Bucket {
         (count as f64 / self.capacity as f64).min(1.0) * (self.rect.h - 2.0 * WALL)
     }
 
-    /// The walls and the floor, up to that height.
+    /// Returns the outline of the floor and the walls, up to `height`.
     fn outline(&self, height: f64, inset: f64) -> PathData {
         let (rect, lean) = (self.rect.inset(inset), self.lean_at(height));
         let top = rect.bottom() - height;
@@ -96,7 +97,7 @@ impl Bucket {
         PathData::rounded(&corners, 7.0)
     }
 
-    /// A bucket whose window has not begun is only hinted at.
+    /// Draws the bucket's walls and floor. They are only a dashed outline until the window has begun.
     pub(super) fn body(&self, has_begun: bool, shut: f64) -> Vec<Shape> {
         let outline = self.outline(self.rect.h, 0.0);
         if !has_begun {
@@ -113,7 +114,8 @@ impl Bucket {
             .path(self.outline(self.level(count).max(2.0), WALL))
     }
 
-    /// The two halves of the lid. `shut` goes from 0 for open to 1. An open half is `reach` long, so that it fits.
+    /// Draws the two halves of the lid. `shut` goes from 0 (open) to 1 (closed). An open half is shortened to `reach`,
+    /// so that it fits.
     pub(super) fn lid(&self, shut: f64, reach: f64) -> Shape {
         let (angle, rect) = (OPEN * (1.0 - shut), self.rect);
         let length = reach + (rect.w / 2.0 - reach) * shut.powi(3);

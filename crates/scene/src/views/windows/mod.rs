@@ -1,9 +1,10 @@
-//! The scene *Windows*: a time axis with a bucket for each window of a count.
+//! The *Windows* view: a time axis with a bucket for each window of a windowed count.
 //!
-//! A record leaves the clock at its arrival, and travels to the bucket of its timestamp. Below the buckets, the stream
-//! time moves along each window and its grace period. Then a lid closes, and a late record falls beside the bucket.
+//! A record starts at the clock when it arrives, and travels to the bucket of its timestamp. Below the buckets, the
+//! stream time moves along each window and its grace period. When the grace period ends, a lid closes, and a late
+//! record falls beside the bucket.
 //!
-//! **Invariant:** the engine says which window a record is in, and whether that is closed.
+//! **Invariant:** the engine decides which window a record is in, and whether that window is closed.
 
 mod axis;
 mod bucket;
@@ -19,17 +20,17 @@ use model::WindowsModel;
 use partitura_draw::Rect;
 use partitura_engine::sim::World;
 
-/// The least height of the buckets of one store, with their bars.
+/// The minimum height of the row of one state store, with its buckets and bars, in pixels.
 const MIN_ROW: f64 = 100.0;
 
-/// Whether the run counts in windows.
+/// Whether any application of the run does a windowed count.
 pub(crate) fn applies(world: &World) -> bool {
     world.setup().groups.iter().any(model::has_windows)
 }
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
-    // Two applications can always be compared.
+    // At least two rows, so that two applications can always be compared.
     let max_rows = (((sheet.size.1 - top - 4.0) / MIN_ROW) as usize).max(2);
     let Some(model) = WindowsModel::new(sheet.world, &sheet.run.projections().streams, max_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
@@ -43,7 +44,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let height = room / model.rows.len() as f64;
     let eased = sheet.ease(0, "row height", height).max(height);
     for (index, row) in model.rows.iter().enumerate() {
-        // The first row shrinks, and makes room for a new one.
+        // The first row shrinks gradually to make space for a new one.
         let own = if index == 0 { eased } else { height };
         let rect = Rect::new(4.0, top + index as f64 * height, sheet.size.0 - 8.0, own);
         row::draw(sheet, &axis, row, index, rect, model.capacity());

@@ -1,4 +1,4 @@
-//! What the stores of a count have in their last windows.
+//! The data of the *Windows* view: the latest windows of the state stores of a windowed count.
 
 use partitura_engine::apps::application::Operation;
 use partitura_engine::apps::consumer_app::{Store, Windows};
@@ -14,12 +14,12 @@ use tiny_sort::stable::sort_by_key;
 /// The number of windows on the axis.
 pub(super) const WINDOWS: i64 = 3;
 
-/// A record that has come to a window.
+/// A record that has arrived in a window.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Arrival {
     pub(super) id: RecordId,
     pub(super) timestamp: Timestamp,
-    /// When the application has processed it.
+    /// The virtual time at which the application processed the record.
     pub(super) at_us: Micros,
 }
 
@@ -28,35 +28,35 @@ pub(super) struct Arrival {
 pub(super) struct Window {
     pub(super) start: Timestamp,
     pub(super) end: Timestamp,
-    /// The end of its grace period.
+    /// The end of the window's grace period.
     pub(super) closes_at: Timestamp,
     pub(super) is_closed: bool,
     pub(super) count: u64,
-    /// The last records of the count, the oldest first. There are at most `count`.
+    /// The last records that were counted, the oldest first. There are at most `count`.
     pub(super) counted: Vec<Arrival>,
-    /// The last records that came when it was closed, the oldest first.
+    /// The last records that were dropped because the window was closed, the oldest first.
     pub(super) dropped: Vec<Arrival>,
 }
 
 impl Window {
-    /// The window's place among all windows. The one in which the run begins has 0 or −1.
+    /// The index of the window on the time line. The window in which the run begins has 0 or −1.
     pub(super) fn number(&self) -> i64 {
         self.start.div_euclid(self.end - self.start)
     }
 }
 
-/// One store of one application.
+/// One state store of one application, drawn as a row of windows.
 #[derive(Debug, Clone)]
 pub(super) struct Row {
     pub(super) group: String,
-    /// `None` if the application has only one store.
+    /// The partition of the store; `None` if the application has only one store.
     pub(super) partition: Option<u16>,
     pub(super) grace_us: Micros,
-    /// `None` before the first record.
+    /// The stream time of the store; `None` before the first record.
     pub(super) stream_time: Option<Timestamp>,
     /// Records that the whole application has dropped as late.
     pub(super) late: u64,
-    /// The records that the rate brings to this store in one window.
+    /// The number of records that this store should get in one window, at the configured rate.
     pub(super) expected: u64,
     pub(super) windows: Vec<Window>,
 }
@@ -67,9 +67,9 @@ pub(super) struct WindowsModel {
     /// The start of the first window on the axis.
     pub(super) from: Timestamp,
     pub(super) size_us: i64,
-    /// There is at least one.
+    /// One row for each drawn state store, and at least one.
     pub(super) rows: Vec<Row>,
-    /// Stores that have no row.
+    /// The number of state stores that did not get a row.
     pub(super) left_out: usize,
 }
 
@@ -79,7 +79,8 @@ pub(super) fn has_windows(group: &GroupSetup) -> bool {
 }
 
 impl WindowsModel {
-    /// Of the shown group, or else of the first one with windows. `None` if the run has none.
+    /// Builds the model for the shown group, or else for the first group with a windowed count. `None` if the run has
+    /// no such group.
     pub(super) fn new(shown: Focus, activity: &StreamActivity, max_rows: usize) -> Option<Self> {
         let all = shown.world().topics().flat_map(Focus::groups);
         let main = [shown].into_iter().chain(all).find(|app| has_windows(app.group()))?;
@@ -114,7 +115,7 @@ impl WindowsModel {
         })
     }
 
-    /// The count that fills a bucket. It doubles, so that the scale seldom changes.
+    /// Returns the number of records that fill a bucket. This is a power of two, so that the scale seldom changes.
     pub(super) fn capacity(&self) -> u64 {
         let counts = self.rows.iter().flat_map(|row| &row.windows).map(|window| window.count);
         let expected = self.rows.iter().map(|row| row.expected);
@@ -174,7 +175,7 @@ impl Row {
     }
 }
 
-/// The last `most` records. One that was processed again is there once.
+/// Returns the last `most` distinct records, the oldest first. A reprocessed record appears once.
 fn last_of_each<'a>(all: impl DoubleEndedIterator<Item = &'a Arrival>, most: usize) -> Vec<Arrival> {
     let mut seen = BTreeSet::new();
     let mut last: Vec<Arrival> = all

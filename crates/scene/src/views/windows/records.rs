@@ -1,4 +1,4 @@
-//! The records of one window: on their way from the clock, in its bucket, or beside it.
+//! Draws the records of one window: moving from the clock, inside the bucket, or dropped beside it.
 
 use super::axis::Axis;
 use super::bucket::Bucket;
@@ -11,33 +11,34 @@ use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, 
 use partitura_lesson::IntendedSymptom;
 use partitura_run::RecordName;
 
-/// The wall time of a record's way, in microseconds. One of the story, or one that is dropped, takes longer.
+/// The wall-clock time that a record takes to move to its bucket, in microseconds. A highlighted or dropped record
+/// takes longer.
 const USUAL_WAY_US: f64 = 700_000.0;
 const SLOW_WAY_US: f64 = 2_200_000.0;
-/// The most records that are on their way to one bucket. More are there at once.
+/// The maximum number of records that move towards one bucket at a time. Older ones appear in the bucket at once.
 const MAX_ON_THEIR_WAY: usize = 16;
 
-/// The records that have come to one window.
+/// The context for drawing the records that have arrived in one window.
 #[derive(Clone, Copy)]
 pub(super) struct Delivery<'d> {
     pub(super) axis: &'d Axis,
     pub(super) window: &'d Window,
     pub(super) bucket: &'d Bucket,
-    /// The place of its row, from 0.
+    /// The index of the window's row.
     pub(super) row: usize,
-    /// The y at which records set off.
+    /// The y at which records start to move.
     pub(super) sky: f64,
 }
 
 impl Delivery<'_> {
-    /// How much of its way a record has behind it, from 0 to 1.
+    /// Returns the fraction of its path that `record` has covered, from 0 to 1.
     fn progress(&self, sheet: &Sheet, record: &Arrival, is_slow: bool) -> f64 {
         let wall_us = if is_slow { SLOW_WAY_US } else { USUAL_WAY_US };
         let way_us = (wall_us * sheet.speed).min((self.window.end - self.window.start) as f64 / 3.0);
         (sheet.now.saturating_sub(record.at_us) as f64 / way_us).min(1.0)
     }
 
-    /// The known records of the count, each with its number in the bucket and its progress.
+    /// Returns the counted records that are still known, each with its index in the bucket and its progress.
     fn counted<'s>(&'s self, sheet: &'s Sheet) -> impl Iterator<Item = (u64, &'s Arrival, f64)> {
         let (count, known) = (self.window.count, &self.window.counted);
         (count - known.len() as u64..).zip(known).map(move |(number, record)| {
@@ -57,7 +58,7 @@ impl Delivery<'_> {
         self.counted(sheet).filter(|(.., progress)| *progress < 1.0).count() as u64
     }
 
-    /// The side of a record that stands out.
+    /// The side length of the tile of a highlighted or dropped record.
     fn large(&self) -> f64 {
         let room = (0.2 * self.axis.span).min(0.45 * self.bucket.rect.h);
         (0.75 * room).clamp(16.0, 38.0)
@@ -70,7 +71,7 @@ impl Delivery<'_> {
         Point::new(x.max(rect.x + margin), rect.y - margin)
     }
 
-    /// From the clock back to the timestamp, and from there down to `end`.
+    /// Returns the path of a record: from the clock back to its timestamp, and from there down to `end`.
     fn way(&self, record: &Arrival, end: Point) -> Vec<Point> {
         let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.sky + 0.2 * self.large());
         let mouth = self.mouth(record);
@@ -91,7 +92,7 @@ impl Delivery<'_> {
         way
     }
 
-    /// `id` is that of the window.
+    /// Draws the counted and the dropped records. `id` is the layer id of the window.
     pub(super) fn draw(&self, sheet: &mut Sheet, id: &str) {
         self.draw_counted(sheet, id);
         self.draw_dropped(sheet, id);
@@ -133,7 +134,7 @@ impl Delivery<'_> {
         travellers.into_iter().for_each(|tile| sheet.record(tile));
     }
 
-    /// Letters on a whole bucket of records would be noise.
+    /// Returns a tile without a letter, because letters on a whole bucket of records would be noise.
     fn quiet_tile(&self, sheet: &Sheet, record: &Arrival, rect: Rect) -> Tile {
         let (subject, palette) = (record.id.0, &sheet.shown.palette);
         let mark = KeyMark {
@@ -143,7 +144,7 @@ impl Delivery<'_> {
         Tile::new(tile_id(record.id, self.row as u16), mark, rect).quiet_if(!palette.story().contains(&subject))
     }
 
-    /// The last dropped records lie on top of each other, between this bucket and the next one.
+    /// Draws the last dropped records as a stack between this bucket and the next.
     fn draw_dropped(&self, sheet: &mut Sheet, id: &str) {
         let (rect, side) = (self.bucket.rect, self.large());
         let x = (rect.centre().x + self.axis.span / 2.0).min(sheet.size.0 - side / 2.0 - 2.0);
@@ -167,7 +168,7 @@ impl Delivery<'_> {
                 let centre = if has_trail { self.mouth(record) } else { above };
                 shapes.extend(cross_symbol(centre, 0.45 * side, fault));
             }
-            // It can be in the bucket as well, if it was processed twice.
+            // The record needs a separate tile id: if it was processed twice, it can be in the bucket as well.
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));
             let name = name_of(sheet, record);
             sheet.record(tile.quiet_if(false).reading(&name.subject).along([way[0]]));
@@ -185,7 +186,8 @@ impl Delivery<'_> {
     }
 }
 
-/// Whether a person follows the record, or the step points at it. That also holds after a use of the step's control.
+/// Whether the user follows the record, or the step highlights it. A highlight still counts after the user has used the
+/// step's control.
 fn is_of_story(sheet: &Sheet, record: &Arrival) -> bool {
     let step = sheet.playback.step().filter(|_| sheet.playback.control_use().is_some());
     let pointers = step.into_iter().flat_map(|step| &step.highlight);

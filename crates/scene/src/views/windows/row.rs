@@ -1,4 +1,4 @@
-//! The buckets of one store. Below them are the windows as lengths, and the stream time.
+//! Draws the row of one state store: its buckets, and below them the windows as bars, and the stream time.
 
 use super::axis::Axis;
 use super::bucket::Bucket;
@@ -8,18 +8,18 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 use partitura_format::{counted, grouped, time_exact};
 
-/// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
+/// The fraction of a window's width that its bucket takes. The rest is for the dropped records beside it.
 const MOUTH: f64 = 0.82;
 
-/// The heights within a row.
+/// The vertical layout of the row of one state store.
 struct Levels {
-    /// The records travel between this and the mouths.
+    /// The y of the top of the row. Records travel between it and the openings of the buckets.
     sky: f64,
     mouth: f64,
     floor: f64,
-    /// The height of the bar of a window. Neighbours take turns on two lines.
+    /// The height of a window's bar. The bars of adjacent windows alternate between two lines.
     bar: f64,
-    /// The middle of the last line, with the stream time.
+    /// The y of the centre of the last line, which shows the stream time.
     caption: f64,
 }
 
@@ -41,7 +41,8 @@ impl Levels {
     }
 }
 
-/// `index` is that of the row, from 0. `capacity` is the count that fills a bucket.
+/// Draws the row of one state store. `index` is the row's index, and `capacity` is the number of records that fill a
+/// bucket.
 pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, rect: Rect, capacity: u64) {
     let levels = Levels::new(rect, sheet.font);
     for window in &row.windows {
@@ -97,7 +98,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
         sheet.say(format!("{}: {words}", name(row)));
     }
     sheet.thing(id.clone(), rect, words, Click::NOTHING).value = Some(window.count);
-    // A step that marks the application means the grace period of the oldest window that still waits.
+    // If a step highlights the application, it points at the grace period of the oldest open window.
     let waiting = row
         .windows
         .iter()
@@ -116,7 +117,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     delivery.draw(sheet, &id);
 }
 
-/// The window and its grace period as lengths. They are solid as far as the stream time has come.
+/// Draws the window and its grace period as bars, which are solid up to the stream time.
 fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> Vec<Shape> {
     let y = levels.bar_y(window);
     let reached = row.stream_time.map_or(0.0, |time| axis.x(time));

@@ -1,4 +1,4 @@
-//! How far a rolling restart is.
+//! The progress of a rolling restart.
 
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::ClusterView;
@@ -12,16 +12,16 @@ pub(in crate::views::brokers) struct RollingFacts {
     pub(in crate::views::brokers) is_upgrade: bool,
     /// Whether all brokers run again, and are in sync.
     pub(in crate::views::brokers) is_done: bool,
-    /// By broker. Empty before it has begun.
+    /// The restart state of each broker. Empty before the rolling restart has begun.
     pub(in crate::views::brokers) brokers: Vec<Rolled>,
-    /// `restart.down.ms`.
+    /// How long each broker stays down (`restart.down.ms`).
     pub(in crate::views::brokers) down_us: Micros,
-    /// By broker: whether it has the newest version. Empty in a run without versions.
+    /// Whether each broker has the newest version. Empty in a run that does not simulate versions.
     are_new: Vec<bool>,
 }
 
 impl RollingFacts {
-    /// `None` for a run without a rolling restart.
+    /// Reads the progress of the rolling restart. `None` if the run has had none and none is planned.
     pub(in crate::views::brokers) fn from_world(world: Focus) -> Option<Self> {
         let planned = || {
             world
@@ -46,14 +46,14 @@ impl RollingFacts {
         })
     }
 
-    /// A broker that was added later takes no part, and always waits.
+    /// Returns a broker's restart state. A broker that was added later takes no part, and is always `Waiting`.
     pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> Rolled {
         let index = usize::from(broker.0).wrapping_sub(1);
         self.brokers.get(index).copied().unwrap_or(Rolled::Waiting)
     }
 
-    /// The state whose symbol shows the version of a broker. It may have been restarted with another one since its
-    /// turn.
+    /// Returns the state whose symbol shows a broker's actual version. The broker may have been restarted with another
+    /// version since its turn.
     pub(super) fn version_of(&self, broker: BrokerId) -> Rolled {
         match (self.of(broker), self.are_new.get(usize::from(broker.0).wrapping_sub(1))) {
             (Rolled::Waiting | Rolled::Started, Some(true)) => Rolled::Started,
@@ -62,19 +62,20 @@ impl RollingFacts {
         }
     }
 
-    /// Whether that broker has got its signal, and has not started again.
+    /// Whether `broker` has been signalled to stop, and has not started again yet.
     pub(in crate::views::brokers) fn has_turn(&self, broker: BrokerId) -> bool {
         matches!(self.of(broker), Rolled::Stopping | Rolled::Down(_))
     }
 
-    /// The broker that was started last, while the operator waits for the cluster to be in sync.
+    /// Returns the broker that was started last, while the operator waits for the cluster to be in sync. `None` at any
+    /// other time.
     pub(in crate::views::brokers) fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
         let mut brokers = view.brokers.iter().map(|broker| broker.id);
         let is_waiting = !self.is_done && !brokers.clone().any(|id| self.has_turn(id));
         brokers.rfind(|id| is_waiting && self.of(*id) == Rolled::Started)
     }
 
-    /// For the description of the picture.
+    /// Describes the progress of the rolling restart, for the picture's text description.
     pub(in crate::views::brokers) fn sentence(&self, view: &ClusterView) -> String {
         let names = |is_meant: &dyn Fn(BrokerId) -> bool| {
             let meant = view.brokers.iter().filter(|broker| is_meant(broker.id));

@@ -1,5 +1,5 @@
-//! A rolling restart, laid over the grid. The operator moves along a track above the brokers. Each broker shows its
-//! version, and each copy that is not in sync shows how much it lacks.
+//! Draws a rolling restart over the grid. The operator moves along a track above the brokers. Each broker shows its
+//! version, and each out-of-sync replica its lag.
 
 mod facts;
 mod symbols;
@@ -17,17 +17,17 @@ use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::Rolled;
 use symbols::Barrier;
 
-/// What the parts are made from.
+/// The data and the layout from which the track of a rolling restart is drawn.
 struct Track<'a> {
     facts: &'a RollingFacts,
     view: &'a ClusterView,
     grid: &'a Grid,
-    /// The height of its line.
+    /// The y coordinate of the track's line.
     y: f64,
     radius: f64,
 }
 
-/// `slots` has the room for the tiles of each copy.
+/// Draws a rolling restart over the grid. `slots` has the bounds of the record tiles of each replica.
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, slots: &[(u16, BrokerId, Rect)]) {
     let (view, grid) = (cluster.view, &cluster.grid);
     let Some(band) = grid.track else { return };
@@ -116,7 +116,7 @@ impl Track<'_> {
         self.facts.is_upgrade && !self.grid.parts.heartbeats && column.w >= 170.0
     }
 
-    /// The place of a broker on the track. A wedge ties the operator to the broker whose turn it is.
+    /// Draws a broker's stop on the track. A wedge connects the operator to the broker that is being restarted.
     fn station(&self, broker: BrokerId, column: Rect) -> Vec<Shape> {
         let (centre, radius) = (Point::new(column.centre().x, self.y), self.radius);
         if self.facts.has_turn(broker) {
@@ -165,7 +165,7 @@ impl Track<'_> {
         shapes
     }
 
-    /// An hourglass while the operator waits, and words beside it if they fit.
+    /// Draws an hourglass while the operator waits, or a label of its current action if that fits.
     fn say_what_it_does(&self, operators: &[Point], shapes: &mut Vec<Shape>, labels: &mut Vec<Label>) {
         let Some((_, column)) = self.columns().next() else {
             return;
@@ -192,9 +192,10 @@ impl Track<'_> {
         labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
     }
 
-    /// A bar in each copy that is not in sync. A full one is what a partition gets while a broker is away.
+    /// Returns a lag bar for each out-of-sync replica. A full bar is what a partition receives while one broker
+    /// restarts, or the highest lag if that is more.
     fn lacks<'t>(&'t self, slots: &[(u16, BrokerId, Rect)], rate: u32) -> Vec<(&'t ReplicaView, Rect)> {
-        /// A handover and a start take about this long.
+        /// The approximate time of a leadership handover plus a broker's start, in seconds.
         const AROUND_S: f64 = 4.0;
         let replicas = &self.view.replicas;
         let behind = |copy: &ReplicaView| {
@@ -218,7 +219,7 @@ impl Track<'_> {
     }
 }
 
-/// A hatched hole in a log.
+/// Draws a hatched gap for the records that a log is missing.
 fn gap(rect: Rect) -> [Shape; 3] {
     const PITCH: f64 = 9.0;
     let mut hatching = PathData::default();

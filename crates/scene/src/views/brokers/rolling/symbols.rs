@@ -6,16 +6,16 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Rolled;
 use std::f64::consts::PI;
 
-/// What stands between the turns of two brokers.
+/// The state of the barrier that is drawn between two brokers on the track of a rolling restart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Barrier {
-    /// The operator has not come to it.
+    /// The operator has not reached the barrier yet.
     Closed,
-    /// The operator waits there.
+    /// The operator waits at the barrier.
     Holding,
-    /// The operator has passed it, and the broker before it is in sync.
+    /// The operator has passed the barrier, and the previous broker is in sync.
     Open,
-    /// The next broker has its turn, although the one before is not in sync.
+    /// The next broker is being restarted, although the previous one is not in sync.
     Broken,
 }
 
@@ -24,7 +24,8 @@ pub(in crate::views::brokers) fn new_ink() -> Ink {
     Ink::Key(Colour::from_rank(6))
 }
 
-/// A circle for the old version, and a star for the new one. In between, a ring runs down around an empty star.
+/// Draws a circle for the old version, or a star for the new one. While the broker is down, a ring counts down around
+/// an empty star.
 pub(super) fn version(centre: Point, radius: f64, state: Rolled, (now_us, down_us): (Micros, Micros)) -> Vec<Shape> {
     match state {
         Rolled::Started => vec![new_ink().fill().path(star(centre, radius * 1.15))],
@@ -93,7 +94,7 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
     ]
 }
 
-/// A wrench in a disc.
+/// Draws the operator of a rolling restart as a wrench in a disc.
 pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
     let (unit, mut wrench) = (
         radius / 8.0,

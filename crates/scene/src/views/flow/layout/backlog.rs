@@ -1,4 +1,4 @@
-//! Records that wait in front of `send()`, because the producer's buffer is full.
+//! Draws the records that wait for `send()` because the producer's buffer is full.
 
 use super::FlowScene;
 use crate::symptom_marks::severity_ink;
@@ -6,7 +6,7 @@ use partitura_draw::{Ink, PathData, Rect, Shape, symbols, text_at};
 use partitura_format::grouped;
 
 impl FlowScene {
-    /// They are a pile at the producers, or below the keys.
+    /// Returns the shapes of the records that wait for `send()`: a pile above the producers, or below the keys.
     pub(super) fn draw_backlog(&self) -> Vec<Shape> {
         let (columns, backlog) = (self.columns, self.model.backlog);
         if backlog == 0 {
@@ -22,7 +22,7 @@ impl FlowScene {
             grouped(backlog),
         );
         if !self.model.has_keys {
-            // It stands on the producers.
+            // The pile sits on top of the producers' symbol.
             let foot = (columns.rows.0 + columns.rows.1) / 2.0 - if columns.is_narrow { 26.0 } else { 58.0 };
             let (height, width) = (
                 share * (foot - columns.rows.0 - 30.0).max(5.0),

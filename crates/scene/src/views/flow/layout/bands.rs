@@ -1,4 +1,4 @@
-//! The keys, the hash, and the bands through it. A band is as wide as its rate.
+//! Draws the keys, the hash, and the bands that lead through it to the lanes. A band's width shows its throughput.
 
 use super::FlowScene;
 use super::suffixes::pill;
@@ -16,23 +16,24 @@ use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between,
 use partitura_lesson::ViewId;
 use partitura_run::projections::traffic::RouteKey;
 
-/// How long the band of a key takes to split, on the wall clock. A salt is the event of its step.
+/// How long the band of a key takes to split, in wall-clock time. It is slow because salting is the main event of its
+/// lesson step.
 const SPLIT_MS: f64 = 2_000.0;
 
-/// A band at its place.
+/// A band with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct PlacedBand {
-    /// `None` for the line of a typed key.
+    /// The band's id; `None` for the line of a key that the user has typed.
     pub(in crate::views::flow) id: Option<BandId>,
-    /// The band's place in the lanes.
+    /// The index of the lane that the band leads to.
     pub(in crate::views::flow) lane: usize,
     pub(in crate::views::flow) width: f64,
-    /// The band's centre line: at the source, where it has split off, behind the hash, and at the lane.
+    /// The points of the band's centre line: at the source, where it has split off, after the hash, and at the lane.
     pub(in crate::views::flow) points: [Point; 4],
 }
 
 impl PlacedBand {
-    /// The point of its centre line at that share of its way.
+    /// Returns the point on the centre line at the fraction `share` of the band's length.
     pub(in crate::views::flow) fn at(&self, share: f64) -> Point {
         let [source, split, hashed, lane] = self.points;
         let x = source.x + (lane.x - source.x) * share;
@@ -53,10 +54,10 @@ impl PlacedBand {
     }
 }
 
-/// A thinner band is drawn this wide.
+/// The minimum width at which a band is drawn.
 const THINNEST: f64 = 1.3;
 const ROW: f64 = 18.5;
-/// The distance of the bands of one salted key, if each has its salt on it.
+/// The distance between the bands of a salted key when each is labelled with its salt.
 const SALT_PITCH: f64 = 14.0;
 
 impl FlowScene {
@@ -98,7 +99,7 @@ impl FlowScene {
             let (mut start, mut split) = (centre - whole / 2.0, centre - apart / 2.0);
             let mover = Mover::Source(source.subject);
             let first = self.bands.len();
-            // A new band comes out of the one that its source had.
+            // A new band grows out of its source's previous band.
             let before = motion.last(mover, "end");
             for (band, width) in source.bands.iter().zip(widths) {
                 let (own, slot, end) = (
@@ -162,7 +163,7 @@ impl FlowScene {
         self.add_layer("keys", fronts);
     }
 
-    /// The place of the band that a typed key has already, if it has one.
+    /// Returns the index of the existing band for a typed key, if there is one.
     fn typed_band(&self, typed: &TypedKey) -> Option<usize> {
         let mut bands = self.model.sources.iter().flat_map(|source| &source.bands);
         bands.position(|band| {
@@ -171,7 +172,7 @@ impl FlowScene {
         })
     }
 
-    /// The bands of a source, which are the last ones from `first` on.
+    /// Draws the bands of `source`, which are `self.bands[first..]`.
     fn draw_source(&mut self, source: &FlowSource, first: usize) {
         let ink = Ink::without_letters(source.mark.colour);
         let [mut flowing, mut idle, mut dry, mut moved, mut left] = <[PathData; 5]>::default();
@@ -217,7 +218,8 @@ impl FlowScene {
         );
     }
 
-    /// The key at the beginning of its bands. `place` has its centre line, and the width of its bands.
+    /// Draws a key at the start of its bands. `place.x` is the y of its centre line, and `place.y` the total width of
+    /// its bands.
     fn draw_key(&mut self, source: &FlowSource, first: usize, place: Point, has_salts: bool) -> Vec<Shape> {
         let (columns, (y, width)) = (self.columns, (place.x, place.y));
         let ink = if source.subject.is_some() {
@@ -311,7 +313,7 @@ impl FlowScene {
         shapes
     }
 
-    /// A typed key falls along its band, or along a line of its own that begins at `y`.
+    /// Draws a typed key's route to its lane: along its existing band, or along a line of its own that begins at `y`.
     fn draw_typed(&mut self, typed: &TypedKey, y: Option<f64>) -> Vec<Shape> {
         let columns = self.columns;
         let Some(lane) = self
@@ -353,7 +355,7 @@ impl FlowScene {
         shapes
     }
 
-    /// The place of what a lesson may point at on the left.
+    /// Returns the bounds of a lesson's target on the left of the picture: a key, the hash or the producers.
     pub(super) fn source_rect(&self, target: Target) -> Option<Rect> {
         let id = match target {
             Target::Key(key) => format!("key-{}", self.model.story.palette.text(key)),
@@ -364,7 +366,8 @@ impl FlowScene {
     }
 }
 
-/// The height that a band takes at the hash. The bands of one key lie apart there only if they have keys of their own.
+/// Returns the height that a band takes up at the hash. A source's bands are only spaced apart there if they have
+/// salted or compound keys.
 fn slot(source: &FlowSource, width: f64, pitch: f64) -> f64 {
     let is_salted = source.bands.iter().any(|band| band.suffix.is_some());
     match (is_salted, source.is_quiet) {

@@ -1,4 +1,4 @@
-//! A consumer: a dial that shows how busy it is, and the last records that it has handled, or its workers.
+//! Draws each consumer as a card: a dial for its utilisation, and either its last processed records or its workers.
 
 use super::FlowScene;
 use crate::drawing::Click;
@@ -16,7 +16,7 @@ use partitura_run::symptom::Heat;
 
 use partitura_lesson::ViewId;
 
-/// A consumer at its place.
+/// A consumer's card with its position on screen.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(in crate::views::flow) struct PlacedCard {
     pub(in crate::views::flow) node: Option<NodeId>,
@@ -28,7 +28,7 @@ impl PlacedCard {
         CardPlaces(self.rect)
     }
 
-    /// The newest record is next to the dial, and pushes the older ones to the right.
+    /// Lays out the consumer's last processed records, newest next to the dial, as far as they fit left of `right`.
     pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
         let strip = self.places().strip(right);
         let (size, mut x, y) = (((0.84 * strip.h).round().max(15.0), strip.h), strip.x, strip.centre().y);
@@ -46,7 +46,7 @@ impl PlacedCard {
         tiles
     }
 
-    /// Adds the workers to the shapes of the card, and gives each busy one its record.
+    /// Adds the workers to the card's shapes, and also returns the record of each busy worker.
     fn with_workers(&self, consumer: &FlowConsumer, mut shapes: Vec<Shape>) -> (Vec<Shape>, Vec<PlacedRecord>) {
         let (workers, (centre, radius)) = (self.places().workers(consumer.workers.len()), self.places().dial());
         shapes.extend(workers.shapes(Point::new(centre.x + radius + 2.0, centre.y), |worker| {

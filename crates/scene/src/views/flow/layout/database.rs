@@ -1,4 +1,4 @@
-//! The database that the consumers write to. A duplicate is stored again, or bounces off.
+//! Draws the database that the consumers write to, with the duplicates that it stored again or ignored.
 
 use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
@@ -38,7 +38,7 @@ impl FlowScene {
         ];
         let length = |records: u64| (body.w - 8.0) * records as f64 / (records as f64 + 40.0);
         if effects.repeated > 0 {
-            // They lie on top of what belongs there.
+            // The duplicates are drawn on top of the database.
             let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
             let ink = intended_symptom_ink(IntendedSymptom::Repeated, self.model.intended);
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));

@@ -1,4 +1,5 @@
-//! A lane that takes no records is shut, and they pile up in front of it.
+//! Draws a barrier at a lane whose partition rejects or limits writes, and the pile of records that wait in front of
+//! it.
 
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
@@ -44,7 +45,7 @@ impl FlowScene {
                 ]);
             }
         }
-        // A limit lets some records through.
+        // The barrier has a gap if writes are only limited.
         let gap = if severity == Some(Severity::Fault) { 0.0 } else { 8.0 };
         for side in [-1.0, 1.0].into_iter().filter(|_| severity.is_some()) {
             let height = (rect.h + 8.0 - gap) / 2.0;

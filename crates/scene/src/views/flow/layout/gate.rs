@@ -7,7 +7,7 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 use partitura_lesson::ViewId;
 
 impl FlowScene {
-    /// `first_y` is the centre line of the first key.
+    /// Draws the hash as a gate across the bands. `first_y` is the centre line of the first key.
     pub(super) fn draw_gate(&mut self, first_y: Option<f64>) {
         let columns = self.columns;
         let top = first_y.map_or(columns.rows.0, |y| (y - 40.0).max(columns.rows.0 - 4.0));
@@ -27,7 +27,7 @@ impl FlowScene {
             Ink::Edge.stroke(1.0).faded(0.55).path(mesh),
             edge.stroke(if symptom.is_some() { 2.0 } else { 1.0 }).rect(gate, 7.0),
         ];
-        // The steps below the picture are what happens in the gate.
+        // Connect the gate to the hash steps below the picture, which show what happens inside it.
         if let Some(x) = model.hash_stem() {
             let stem = PathData::lines(&[(x, gate.bottom()), (x, columns.size.1)]);
             shapes.push(Ink::Edge.stroke(2.0).path(stem));

@@ -7,19 +7,19 @@ use crate::views::flow::hash::{HashBox, HashChain};
 use partitura_draw::{Ink, Label, PathData, Rect, Shape, text_at};
 use partitura_lesson::ViewId;
 
-/// The room between two boxes, for an arrow.
+/// The gap between two boxes, which holds an arrow.
 const GAP: f64 = 15.0;
-/// The room in a box, left and right of its texts.
+/// The horizontal padding of a box.
 const PAD: f64 = 7.0;
-/// The room between a step and its result, in one line.
+/// The gap between a step and its result when they share a line.
 const BESIDE: f64 = 12.0;
-/// The width of 32 bits.
+/// The width of the bars that show a hash's 32 bits.
 const BITS: f64 = 80.0;
 
-/// What a box has room for.
+/// The layout of a hash step's box, chosen by the available height.
 #[derive(Clone, Copy, PartialEq)]
 enum Form {
-    /// The step, its result, and the bits of that.
+    /// The step, its result, and the result's bits.
     Tall,
     /// The step above its result.
     Low,
@@ -79,13 +79,13 @@ impl FlowScene {
     }
 }
 
-/// Returns the right edge of its last box.
+/// Adds the shapes of a hash chain to `shapes`. Returns the right edge of the last box.
 fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &mut Vec<Shape>) -> f64 {
     let mut boxes: Vec<&HashBox> = chain.boxes.iter().collect();
     if !is_open || length(&boxes, form) > row.w {
         boxes.retain(|one| !one.is_inner);
     }
-    // A line that is still too long leaves out the names of its steps. Then the key is cut, and never a number.
+    // If the line is still too long, omit the step names. After that, truncate the key, but never a number.
     let is_bare = form == Form::Line && length(&boxes, form) > row.w;
     let own_width = |one: &HashBox| {
         if is_bare {
@@ -167,7 +167,8 @@ fn width(one: &HashBox, form: Form) -> f64 {
         }
 }
 
-/// A one is a bar, and a zero is a dot. The highest bit is on the left.
+/// Returns a path that shows the bits of `word`: a bar for a one, a dot for a zero, and the most significant bit on the
+/// left.
 fn bit_bars(word: u32, left: f64, bottom: f64) -> PathData {
     let mut bars = PathData::default();
     for index in 0..32 {

@@ -12,13 +12,12 @@ use partitura_run::symptom::{Symptom, SymptomArea};
 
 /// The heading of a column. A click leads to the view that has more about it.
 struct ColumnHead {
-    /// For tests: `keys`.
+    /// The name by which tests find the heading, such as `keys`.
     name: &'static str,
     /// The heading's left edge and its width.
     span: (f64, f64),
-    /// What it says.
     text: String,
-    /// Where it leads, and what is there.
+    /// The destination of a click, and a description of what it shows.
     leads: Option<(Destination, &'static str)>,
     /// The worst symptom that has no shape in the picture, such as a broker that is down.
     mark: Option<SymptomMark>,
@@ -30,7 +29,7 @@ impl FlowScene {
         for head in heads(&self.model) {
             let (left, width) = head.span;
             let leads = head.leads.filter(|_| !self.model.is_preview);
-            // Words are narrower than their estimate, and a heading may reach into the gap behind it.
+            // Text is narrower than its estimated width, and a heading may extend into the gap after it.
             let label = words(left, 16.0, 12.0, head.text).fit(1.15 * width);
             let right = left + 0.93 * label.width();
             if let Some((destination, about)) = leads {

@@ -1,4 +1,4 @@
-//! The lane of each partition: its place, its name, and what is wrong with it.
+//! Lays out and draws the lane of each partition, with its name and its symptoms.
 
 use super::{FlowScene, PlacedBand};
 use crate::destination::Destination;
@@ -14,19 +14,19 @@ use partitura_draw::symbols::Pile;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, symbols, text_at};
 use partitura_lesson::ViewId;
 
-/// A lane at its place.
+/// The lane of a partition with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct PlacedLane {
     pub(in crate::views::flow) partition: Option<u16>,
     pub(in crate::views::flow) rect: Rect,
-    /// The lane's centre line after the movement that is under way.
+    /// The y of the lane's centre line once the current animation has finished.
     pub(super) goal_y: f64,
-    /// The widths of its bands together, and their number.
+    /// The total width of the bands that enter the lane. `bands` is their number.
     pub(in crate::views::flow) inflow: f64,
     pub(super) bands: usize,
-    /// The room for the pile. Its right edge is the front.
+    /// The x range available to the pile. The front of the pile is at its right end.
     pub(super) room: (f64, f64),
-    /// The part of that room that has neither records nor text.
+    /// The part of the pile's x range that has neither records nor text.
     pub(in crate::views::flow) free: (f64, f64),
     pub(super) tile: (f64, f64),
     pub(in crate::views::flow) scale: Pile,
@@ -35,7 +35,7 @@ pub(in crate::views::flow) struct PlacedLane {
 }
 
 impl PlacedLane {
-    /// The distance between two of its bands.
+    /// The gap between two bands that enter the lane.
     pub(super) fn gap(&self) -> f64 {
         ((self.rect.h - 10.0 - self.inflow) / self.bands.max(1) as f64).clamp(0.0, 2.0)
     }
@@ -44,7 +44,7 @@ impl PlacedLane {
         self.gap() * self.bands.saturating_sub(1) as f64
     }
 
-    /// Where an arriving record meets the pile.
+    /// The x of the back of the pile, where arriving records join it.
     pub(in crate::views::flow) fn back(&self) -> f64 {
         self.room.1 - self.pile
     }
@@ -82,7 +82,7 @@ impl FlowScene {
             .clamp(14.0, if columns.is_narrow { 20.0 } else { 36.0 })
             .round();
         let tile = ((0.82 * tile_height).round().max(15.0), tile_height);
-        // The share of a lane that lies behind its reader.
+        // The fraction of a lane that shows records already consumed.
         let behind = match (has_marks, model.expects_lag) {
             (false, true) => 0.22,
             (false, false) if !columns.is_narrow => 0.45,
@@ -148,7 +148,7 @@ impl FlowScene {
         let (rect, y) = (placed.rect, placed.rect.centre().y);
         let mut shapes = Vec::new();
         if lane.partition.is_none() {
-            // A stack of lanes.
+            // The lane shared by all other partitions is drawn as a stack of lanes.
             let under = |depth: f64| {
                 Ink::Cell.fill().faded(0.6).rect(
                     Rect::new(rect.x + 2.0 * depth, rect.y + depth, rect.w - 4.0 * depth, rect.h),
@@ -187,7 +187,7 @@ impl FlowScene {
         shapes
     }
 
-    /// The bands end in their full colours, so that the lane has the colours of its keys.
+    /// Returns an opaque stripe where each band enters the lane, so that the lane shows the colours of its keys.
     fn key_stripes(&self, lane: &FlowLane, rect: Rect) -> Vec<Shape> {
         let bands = self
             .model

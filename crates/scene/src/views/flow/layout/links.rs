@@ -1,4 +1,5 @@
-//! The lines from the lanes to the consumers. In a rebalance they let go of their consumer, and reach for another one.
+//! Draws the links from the lanes to their consumers. In a rebalance, a link retracts from its consumer and extends to
+//! another one.
 
 use super::FlowScene;
 use crate::views::flow::model::FlowLink;
@@ -7,7 +8,7 @@ use partitura_draw::{Ink, Motion, PathData, Point, between, on_curve};
 use partitura_engine::base::NodeId;
 use tiny_sort::stable::sort;
 
-/// A line that has reached its consumer.
+/// A fully extended link from a lane to its consumer, with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct PlacedLink {
     pub(in crate::views::flow) partition: u16,
@@ -16,7 +17,7 @@ pub(in crate::views::flow) struct PlacedLink {
     pub(in crate::views::flow) width: f64,
 }
 
-/// The length of a whole link in the memory of the motion, which ignores small changes.
+/// The animated value of a fully extended link. It is not 1, because `Motion` ignores small changes.
 const WHOLE: f64 = 100.0;
 
 impl FlowScene {
@@ -52,7 +53,7 @@ impl FlowScene {
             }
             let reach = motion.ease_from(mover, "reach", 0.0, if link.is_some() { WHOLE } else { 0.0 }) / WHOLE;
             let per_s = motion.settle(mover, link.map_or(0.0, |link| link.per_s), 1.0 / self.width_per_rate);
-            // A lane without a pile cannot give more than it gets.
+            // Without a backlog, a lane's outflow cannot exceed its inflow.
             let placed = self
                 .lane(partition)
                 .filter(|placed| placed.pile <= placed.scale.length(placed.scale.tiles));

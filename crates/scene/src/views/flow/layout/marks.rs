@@ -1,4 +1,4 @@
-//! The position and the committed offset of a lane. What lies between them is what a crash repeats, or skips.
+//! Draws the consumer's position and the committed offset in a lane. A crash repeats or skips the records between them.
 
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::intended_symptom_ink;
@@ -9,7 +9,7 @@ use partitura_format::grouped;
 use partitura_lesson::IntendedSymptom;
 
 impl FlowScene {
-    /// The x of the committed offset. If that is not drawn, it is the position's.
+    /// The x of the committed offset, or of the consumer's position if the committed offset is not drawn.
     pub(super) fn committed_x(&self, lane: &FlowLane, placed: &PlacedLane) -> f64 {
         let (rect, position, uncommitted) = (placed.rect, placed.room.1 + 1.0, lane.uncommitted.unwrap_or(0));
         let records = uncommitted.unsigned_abs();
@@ -22,7 +22,8 @@ impl FlowScene {
         }
     }
 
-    /// The first lane says what the marks are called.
+    /// Returns the shapes that mark a lane's position and committed offset. Only the first lane (`is_first`) names the
+    /// two markers.
     pub(super) fn marks(&self, lane: &FlowLane, placed: &PlacedLane, is_first: bool) -> Vec<Shape> {
         let Some(uncommitted) = lane.uncommitted else {
             return Vec::new();
@@ -94,7 +95,7 @@ impl FlowScene {
             (committed - 5.0, bottom + 5.0)
         };
         let label = |x: f64| small(x, y, text.clone()).strong_if(is_stake || lane.skipped > 0);
-        // A commit far ahead of the work lies near the left edge of the picture.
+        // An offset committed far ahead of processing lies near the left edge, so keep its label inside the picture.
         shapes.push(ink.text(label(x.max(label(x).width() + 2.0))));
         shapes
     }

@@ -1,4 +1,4 @@
-//! Gives each part of a [`FlowModel`] its place, and draws it with shapes.
+//! Lays out each part of a [`FlowModel`], and draws it as shapes.
 
 mod backlog;
 mod bands;
@@ -36,39 +36,38 @@ use crate::views::flow::mover::Mover;
 use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Tile, draw_tiles};
 use std::rc::Rc;
 
-/// The picture at one moment of the run and of its movements.
+/// The laid-out picture of the view *Flow*, at one moment of the run and of its animations.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowScene {
-    /// What it shows.
+    /// The data that the picture shows.
     pub(in crate::views::flow) model: Rc<FlowModel>,
-    /// Where its columns are.
     pub(in crate::views::flow) columns: Columns,
-    /// What says that a heading can be clicked.
+    /// The hints that a heading can be clicked.
     pub(in crate::views::flow) hints: Vec<Shape>,
-    /// All that stands still, from the back to the front.
+    /// The static shapes, from back to front.
     pub(in crate::views::flow) layers: Vec<Layer>,
-    /// The labels of the open step. They are in front of everything.
+    /// The labels of the current lesson step, drawn in front of everything.
     pub(in crate::views::flow) labels: Vec<Shape>,
-    /// What can be clicked. A later thing covers an earlier one.
+    /// The clickable areas. A later one covers an earlier one.
     pub(in crate::views::flow) things: Vec<Thing>,
     pub(super) records: Vec<PlacedRecord>,
-    /// One for each of the records.
+    /// The tile of each entry in `records`.
     pub(super) tiles: Vec<Tile>,
     pub(super) bands: Vec<PlacedBand>,
     pub(super) lanes: Vec<PlacedLane>,
     pub(super) cards: Vec<PlacedCard>,
     pub(super) links: Vec<PlacedLink>,
     pub(super) side_lanes: Vec<PlacedSideLane>,
-    /// The texts on the bands. Dots pass behind them.
+    /// The bounds of the texts on the bands. Dots pass behind them.
     pub(super) covered: Vec<Rect>,
-    /// Symbols that the labels of a step should not cover.
+    /// The bounds of the symbols that a lesson step's labels should not cover.
     kept_clear: Vec<Rect>,
     /// The width of a band for one record per second.
     pub(super) width_per_rate: f64,
 }
 
 impl FlowScene {
-    /// Lays out that moment. `motion` remembers the last layout, and moves each part from there.
+    /// Lays out the model. `motion` remembers the previous layout, and animates each part from there.
     pub(in crate::views::flow) fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
         let columns = model.columns;
         let (height, count) = (columns.rows.1 - columns.rows.0, model.lanes.len().max(1) as f64);
@@ -124,7 +123,7 @@ impl FlowScene {
         self.layers.push(Layer { id, shapes });
     }
 
-    /// Keeps the tiles of a row, and returns the shapes of those that do not travel.
+    /// Adds the tiles of `records` to the scene, and returns the shapes of those that are not animated.
     fn add_tiles(&mut self, records: Vec<PlacedRecord>) -> Vec<Shape> {
         let first = self.tiles.len();
         self.tiles.extend(records.iter().map(PlacedRecord::tile));
@@ -143,9 +142,11 @@ impl FlowScene {
         });
     }
 
-    /// Named records and failed ones have a history, and real ones have content.
+    /// Makes records clickable if there is more to show: the history of named and failed records, or the content of
+    /// records from real clients.
     fn add_records(&mut self) {
-        /// Smaller tiles are too hard to hit, and too many for the keyboard.
+        /// The minimum height of a clickable tile. Smaller tiles are too hard to hit, and too many for keyboard
+        /// navigation.
         const MIN_HEIGHT: f64 = 16.0;
         let mut records = Vec::new();
         for PlacedRecord { record, rect, .. } in &self.records {

@@ -1,4 +1,4 @@
-//! The label at the end of a lane at which its log grows. The other views have that end on the right.
+//! Labels the end of a lane at which its log grows. That end is on the left here, but on the right in the other views.
 
 use super::{FlowScene, PlacedLane};
 use crate::views::flow::model::FlowLane;
@@ -40,7 +40,7 @@ impl FlowScene {
             false => (11.0, format!("newest record: offset {offset}")),
         };
         let (rect, distance) = (placed.rect, 0.5 * size + 2.0);
-        // The label of the committed offset moves along below the lane.
+        // Go above the lane if there is a committed offset, whose label moves along below it.
         let (arrow, y) = match lane.uncommitted {
             Some(_) => ('↓', rect.y - distance),
             None => ('↑', rect.bottom() + distance),

@@ -1,4 +1,4 @@
-//! The records that wait in a lane, and their number.
+//! Draws the lag of a lane as a pile of records, with their count.
 
 use super::{FlowScene, PlacedLane};
 use crate::symptom_marks::severity_ink;
@@ -63,7 +63,7 @@ impl FlowScene {
         shapes
     }
 
-    /// The number beside the pile, or on it if the pile is long.
+    /// Returns the label with a lane's lag or symptom: beside the pile, or on it if the pile is long.
     fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
         let symptom = lane
             .held
@@ -109,7 +109,7 @@ impl FlowScene {
         let back = placed.back().min(named) - 6.0;
         let on_bar =
             (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
-        // Records that travel must not cover the number.
+        // Moving records must not cover the number.
         let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
         for label in texts.iter().map(label) {
             let baseline = label.at.y;

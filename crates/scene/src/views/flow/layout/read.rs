@@ -1,4 +1,4 @@
-//! The records behind the reader's mark. Reading removes nothing, so they stay in their lane, pale.
+//! Draws the records behind the consumer's position. Consuming deletes nothing, so they stay in their lane, dimmed.
 
 use super::{FlowScene, PlacedLane};
 use crate::views::flow::model::FlowLane;
@@ -12,7 +12,7 @@ impl FlowScene {
         let count = (room / (width + 2.0).max(16.0)).floor().max(1.0);
         let (pitch, y) = (room / count, rect.centre().y - height / 2.0);
         let places = (0..count as u32).map(|place| Rect::new(first + pitch * f64::from(place), y, pitch - 2.0, height));
-        // The bars of the records that are not committed, or were skipped, come first.
+        // The bars of uncommitted and skipped records take precedence.
         let has_skipped_bar = lane.uncommitted.is_some() && lane.skipped > 0;
         let places = places.filter(|place| place.x > self.committed_x(lane, placed) && !has_skipped_bar);
         let tile = |(place, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {

@@ -1,4 +1,5 @@
-//! The cards of two producers that write the same key. Each has its own band, unless they agree.
+//! Draws the cards of two producers that write the same key. Each has its own band, unless both choose the same
+//! partition.
 
 use super::FlowScene;
 use crate::drawing::Click;
@@ -21,7 +22,7 @@ impl FlowScene {
         self.model.senders.iter().zip([0.25, 0.75].map(card))
     }
 
-    /// Where the band to that partition begins, if it comes from a card.
+    /// The y at which the band to `partition` begins, if it starts at a producer's card.
     pub(super) fn sender_y(&self, partition: Option<u16>) -> Option<f64> {
         let own = self
             .sender_cards()

@@ -1,5 +1,5 @@
-//! The lanes of the retry topics and the dead-letter topic, and the chutes between them. A record crosses a retry
-//! topic while its delay runs down.
+//! Draws the lanes of the retry topics and the dead-letter topic, and the arrows between them. A record crosses a retry
+//! topic's lane while its delay elapses.
 
 use super::{FlowScene, PlacedCard};
 use crate::drawing::Click;
@@ -10,19 +10,19 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, symbols
 use partitura_format::{grouped, time_exact};
 use partitura_lesson::ViewId;
 
-/// A retry topic or the dead-letter topic at its place.
+/// The lane of a retry topic or the dead-letter topic, with its position on screen.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct PlacedSideLane {
     pub(in crate::views::flow) station: Station,
     pub(in crate::views::flow) rect: Rect,
-    /// The topic's consumers. The dead-letter topic has none.
+    /// The card of the retry topic's consumers; `None` for the dead-letter topic.
     pub(in crate::views::flow) card: Option<PlacedCard>,
-    /// From the rail on the right, back to the entrance of the lane.
+    /// The path of a failed record, from the right of the consumers back to the entrance of this lane.
     pub(in crate::views::flow) chute: [Point; 4],
 }
 
 impl FlowScene {
-    /// From the dead letters back to the entrance of the lane whose centre line is `y`.
+    /// Returns the redrive path from the dead-letter topic to the entrance of the lane at `y`.
     pub(in crate::views::flow) fn way_back(&self, y: f64) -> Vec<Point> {
         let Some(dead) = self.side_lanes.last() else {
             return Vec::new();
@@ -37,7 +37,7 @@ impl FlowScene {
         ]
     }
 
-    /// The retry topic that dead letters are sent back to. `None` if they go to the topic itself.
+    /// The retry topic that dead letters are redriven to; `None` if they go to the main topic.
     pub(in crate::views::flow) fn redrive_lane(&self) -> Option<&PlacedSideLane> {
         let index = self.model.side_lanes.iter().position(|lane| lane.takes_redrives)?;
         self.side_lanes.get(index)
@@ -99,7 +99,8 @@ impl FlowScene {
             .side_lanes
             .last()
             .is_some_and(|lane| lane.tier.is_none() && lane.left > 0);
-        // Each dead letter goes back to the partition of its key. A story has only that of its own records.
+        // Each dead letter goes back to the partition of its key. If there are named records, draw only the arrows to
+        // their partitions.
         let named = &model.story.named;
         let is_goal = |index: u16| named.is_empty() || named.iter().any(|record| record.partition == index);
         let lanes = self.lanes.iter().filter(|lane| lane.partition.is_some_and(is_goal));
@@ -196,7 +197,8 @@ impl FlowScene {
     }
 }
 
-/// The way of a failed record: out of the consumers above, down, and back to the entrance of the lane.
+/// Returns the arrow that failed records follow: out of the consumers above, down, and back to the entrance of the
+/// lane.
 fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape> {
     let [rail, corner, side, entrance] = placed.chute;
     let mut shapes = Vec::new();
@@ -231,7 +233,7 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
     shapes
 }
 
-/// A longer delay fills more of the clock.
+/// Returns a stopwatch symbol for a retry delay, with the fraction `share` of its face filled.
 fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
     let mut sector = PathData::arc(centre, radius - 2.5, share);
     sector.add('L', &[centre.x, centre.y]).add('z', &[]);
@@ -246,7 +248,8 @@ fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
     ]
 }
 
-/// A few records are large. Many are small, in several rows.
+/// Lays out the records in a retry or dead-letter lane: as large tiles if there are few, else as small tiles in several
+/// rows.
 fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
     const SMALL: f64 = 9.0;
     let height = (0.5 * rect.h).clamp(14.0, 28.0).round();

@@ -1,4 +1,4 @@
-//! What a key has besides its subject, on its band: a salt is one tile, and a compound key has two parts.
+//! Labels each band with its key's suffix: one tag for a salt, and a two-part tag for a compound key.
 
 use super::{FlowScene, PlacedBand};
 use crate::views::flow::model::FlowSource;
@@ -8,7 +8,7 @@ use partitura_run::projections::traffic::RouteKey;
 const HEIGHT: f64 = 12.5;
 
 impl FlowScene {
-    /// `y` is the centre line of the source.
+    /// Returns the suffix tags on the bands of `source`. `y` is the centre line of the source.
     pub(super) fn suffixes(&self, source: &FlowSource, bands: &[PlacedBand], y: f64) -> Vec<Shape> {
         let (right, ink) = (self.columns.gate.0 - 3.0, Ink::Key(source.mark.colour));
         let two_parts = |y: f64, part: &str| {
@@ -27,7 +27,7 @@ impl FlowScene {
             ];
             [pill(frame.x + 1.0, y, &source.mark.letters, ink), second].concat()
         };
-        // If the keys are too many for a band each, one tile stands for all.
+        // If there are too many keys for a band each, one tag represents them all.
         let has_many = !bands.is_empty() && source.bands.iter().all(|band| band.id.key == RouteKey::Many);
         if let Some(part) = self.model.second_part.as_ref().filter(|_| has_many) {
             return two_parts(y, part);
@@ -46,7 +46,7 @@ impl FlowScene {
     }
 }
 
-/// A few characters on a band, which end at `right`.
+/// Returns a small rounded tag with `text`, whose right edge is at `right`.
 pub(super) fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
     let label = text_at(0.0, y, 10.0, text).strong();
     let frame = Rect::new(

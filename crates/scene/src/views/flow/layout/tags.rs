@@ -1,4 +1,4 @@
-//! The names of records, and the labels of a step. Each finds a place where it covers no other text.
+//! Positions the names of records and the labels of a lesson step so that they cover no other text.
 
 use super::FlowScene;
 use crate::marks::MarkPlace;
@@ -9,7 +9,7 @@ use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagPlaces, Tile};
 use partitura_engine::base::NodeId;
 
 impl FlowScene {
-    /// The places of all texts of the layers and of the labels.
+    /// Returns the bounding boxes of all texts in the layers and labels.
     fn text_rects(&self) -> Vec<Rect> {
         let shapes = self
             .layers
@@ -37,7 +37,7 @@ impl FlowScene {
         let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
         let mut places =
             TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
-        // The list of the records that were read has their names.
+        // The read order list already names its records, so skip the tiles in it.
         let list = if model.tail.is_some() {
             self.columns.tail.0
         } else {
@@ -55,14 +55,15 @@ impl FlowScene {
             };
             places.call_out(tile, text);
         }
-        // The cards of producers have their labels as names.
+        // Producer cards already show their labels as their names.
         let is_named = |target: &Target| *target == Target::Producers && !model.senders.is_empty();
         for (target, label) in model.pointed.iter().filter(|(target, _)| !is_named(target)) {
             let Some(rect) = self.target_rect(*target) else {
                 continue;
             };
             let Some(text) = label else {
-                // A thing with a symptom stands out already, and a key has its colour.
+                // No outline is needed for a target with a symptom, which stands out already, or for a key, which has
+                // its colour.
                 let has_symptom = match *target {
                     Target::Partition(index) | Target::Leader(index) => model.symptoms.of_partition(index).is_some(),
                     Target::Consumer(number) => model.symptoms.of_consumer(number).is_some(),
@@ -73,7 +74,7 @@ impl FlowScene {
                 continue;
             };
             let (width, is_thin_lane) = (places.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
-            // Above a thin lane is the next one.
+            // A thin lane has its label inside, because above it the label would cover the next lane.
             let inside = Rect::new(
                 rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
                 rect.centre().y + TAG_HEIGHT / 2.0,
@@ -85,7 +86,7 @@ impl FlowScene {
         }
     }
 
-    /// The places of the things that a step can mark. Empty while nothing is marked.
+    /// Returns the bounds of everything that a lesson step can mark. Empty while nothing is marked.
     pub(in crate::views::flow) fn mark_places(&self) -> Vec<MarkPlace> {
         let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
         if !pointed.is_marking && pointed.marks.is_empty() {

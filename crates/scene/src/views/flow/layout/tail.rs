@@ -1,4 +1,5 @@
-//! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
+//! Draws the column right of the consumers: their counts flowing into one sum, or the named records in the order in
+//! which they were read.
 
 use super::FlowScene;
 use crate::symptom_marks::intended_symptom_ink;
@@ -12,7 +13,7 @@ use tiny_sort::stable::sort_by;
 /// The distance between two counts of one consumer.
 const COUNT_PITCH: f64 = 18.0;
 
-/// The left edge of the sum or of the list. The room before it is for the bands that lead there.
+/// The left edge of the sum or the list. The space before it is for the bands that lead there.
 pub(super) fn left_edge(model: &FlowModel) -> f64 {
     let (left, right) = model.columns.tail;
     left + (right - left)
@@ -34,7 +35,7 @@ impl FlowScene {
         }
     }
 
-    /// The place of what all consumers call, and their lines to it.
+    /// Returns the bounds of the database or service that all consumers call, and the lines from their cards to it.
     pub(super) fn tail_box(&self) -> (Rect, PathData) {
         let (columns, left) = (self.columns, left_edge(&self.model));
         let (y, height) = (
@@ -203,7 +204,7 @@ impl FlowScene {
     }
 }
 
-/// The two parts of a name at the space that is nearest to its middle.
+/// Splits a name at the space nearest to its middle. Returns `None` if it has no space.
 fn middle_space(name: &str) -> Option<(&str, &str)> {
     let (at, _) = name
         .match_indices(' ')

@@ -1,4 +1,4 @@
-//! The consumers, how busy they are, what they have handled last, and which lanes they read.
+//! The consumers in the model: their utilisation, their last processed records, and the partitions that they read.
 
 use super::{FlowLane, Moment, Story, Tail};
 use crate::process::ProcessStatus;
@@ -20,32 +20,32 @@ use partitura_run::symptom::{Severity, SymptomKind};
 /// A consumer, or all consumers that have no card of their own.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowConsumer {
-    /// `None` for all others.
+    /// The consumer's node; `None` for the card shared by all other consumers.
     pub(in crate::views::flow) node: Option<NodeId>,
     pub(in crate::views::flow) name: String,
     pub(in crate::views::flow) mood: Mood,
-    /// The consumer's state in words, unless it simply works.
+    /// A label for the consumer's state; `None` while it works normally.
     pub(in crate::views::flow) notice: Option<String>,
     pub(in crate::views::flow) severity: Option<Severity>,
-    /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
+    /// The consumer's utilisation, from 0 to 1; `None` if processing takes no time or the consumer is not working.
     pub(in crate::views::flow) busy: Option<f64>,
-    /// The consumer's session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that
-    /// is left, and that time in words.
+    /// The timeout that is running out, as the fraction left and a label: the session timeout if the consumer is down,
+    /// or `max.poll.interval.ms` if it is slow.
     pub(in crate::views::flow) timeout: Option<(f64, String)>,
     /// The records that the consumer has handled, the newest first. With workers, the records that they are processing.
     pub(in crate::views::flow) records: Vec<FlowRecord>,
-    /// Whether each of its workers has a record. Empty without workers, and while its process does not run.
+    /// Whether each worker is processing a record. Empty without workers, and while the consumer is not running.
     pub(in crate::views::flow) workers: Vec<bool>,
 }
 
-/// A line from a lane to a consumer that has it.
+/// A line from the lane of a partition to a consumer that it is assigned to.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(in crate::views::flow) struct FlowLink {
     pub(in crate::views::flow) partition: u16,
     pub(in crate::views::flow) node: NodeId,
-    /// The records that pass in a second.
+    /// The throughput in records per second.
     pub(in crate::views::flow) per_s: f64,
-    /// The coordinator still counts on the consumer, but it does not read.
+    /// Whether the partition is still assigned to the consumer, although the consumer has stopped reading.
     pub(in crate::views::flow) is_broken: bool,
 }
 
@@ -194,7 +194,7 @@ fn consumer(
         if !consumer.workers.is_empty() {
             return (busy / consumer.workers.len() as f64).min(1.0);
         }
-        // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
+        // The measured rate lags behind changes. A consumer that works through a long backlog is fully busy.
         let is_behind = |lane: &FlowLane| {
             lane.late_us > 400_000
                 && lane.waiting > Pile::MAX_TILES
@@ -239,7 +239,7 @@ fn consumer(
             _ => status.short_notice(),
         },
         severity: match symptom {
-            // It has time to spare, so the lag of its lane is not its fault.
+            // The consumer has spare capacity, so it is not the cause of the lag.
             Some(symptom) if symptom.kind == SymptomKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
                 Some(Severity::Warning)
             }
@@ -268,7 +268,9 @@ fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
     ))
 }
 
-/// The limit for its work. `None` unless the consumer has used a fifth of it.
+/// Returns the fraction left of the consumer's processing deadline (`max.poll.interval.ms`, or the session timeout if
+/// it heartbeats between records), and a label. `None` unless it is busy, has no workers and has used a fifth of the
+/// time.
 fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, String)> {
     let config = &moment.world.group().consumer;
     let limit = if config.heartbeats_between_records {

@@ -20,39 +20,40 @@ use std::iter::successors;
 /// The lane of a partition, or of all partitions that have none of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(in crate::views::flow) struct FlowLane {
-    /// `None` for the lane of all others.
+    /// The partition; `None` for the lane shared by all other partitions.
     pub(in crate::views::flow) partition: Option<u16>,
-    /// The number of partitions in it.
+    /// The number of partitions that the lane represents.
     pub(in crate::views::flow) count: usize,
-    /// Records that the group has not processed. Of several partitions, the most that one of them has.
+    /// The number of records that the group has not processed. For several partitions, the maximum among them.
     pub(in crate::views::flow) waiting: u64,
-    /// The age of the first of them.
+    /// The age of the oldest unprocessed record.
     pub(in crate::views::flow) late_us: Micros,
     /// The first records of the pile, and the named ones. Each has the number of records in front of it.
     pub(in crate::views::flow) records: Vec<(u64, FlowRecord)>,
-    /// A sample of the whole pile, for its bar: the number of records in front, the colour, and whether it is quiet.
+    /// A sample of the whole pile, for the stripes of its bar: the number of records in front, the colour, and whether
+    /// it is dimmed.
     pub(in crate::views::flow) stripes: Vec<(u64, Colour, bool)>,
-    /// Records that the group has passed, the newest first. They are still in the log.
+    /// The last records that the group has consumed, newest first. They are still in the log.
     pub(in crate::views::flow) read: Vec<(KeyMark, Option<Offset>)>,
-    /// The offset of the newest record in its log.
+    /// The offset of the newest record in the partition's log.
     pub(in crate::views::flow) newest: Option<Offset>,
     /// The number of records at the front of the backlog that were processed before.
     pub(in crate::views::flow) again: u64,
     /// Records on their way into the lane, the oldest first.
     pub(in crate::views::flow) arriving: Vec<FlowRecord>,
-    /// Records that are stuck in the producers.
+    /// The number of records for this lane that are stuck in the producers.
     pub(in crate::views::flow) stuck: u64,
-    /// The position less the committed offset; `None` if the marks are not drawn.
+    /// The consumer's position minus the committed offset; `None` if their markers are not drawn.
     pub(in crate::views::flow) uncommitted: Option<i64>,
-    /// Records that the group has passed without processing them.
+    /// The number of records that the group has skipped without processing them.
     pub(in crate::views::flow) skipped: u64,
-    /// Whether a consumer has a position in it.
+    /// Whether a consumer has a position in the partition.
     pub(in crate::views::flow) is_read: bool,
-    /// What keeps records from getting in.
+    /// The symptom that blocks or limits writes to the partition.
     pub(in crate::views::flow) closed: Option<Symptom>,
-    /// What keeps records from getting out.
+    /// The symptom that holds up consumption of the partition.
     pub(in crate::views::flow) held: Option<Symptom>,
-    /// What is wrong with its copies.
+    /// The cluster symptom that affects the partition's replicas.
     pub(in crate::views::flow) weak: Option<Symptom>,
 }
 
@@ -60,7 +61,8 @@ impl FlowLane {
     const STRIPES: u64 = 64;
 }
 
-/// If there is no room for all partitions, the worst come first, and the rest share a lane.
+/// Builds the lanes. If not all partitions fit, the highlighted and the worst ones come first, and the rest share a
+/// lane.
 pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<FlowLane> {
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
@@ -96,7 +98,7 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
         .map(|one| lane(moment, story, one, has_marks))
         .collect();
     if moment.world.group().application.workers > 1 {
-        // Workers also lose records below the last one that they have finished. Only the engine counts those.
+        // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
         let (reads, name) = (moment.world.group_reads(), moment.world.group().name());
         let own = reads.iter().find(|reads| reads.group == name);
         for (lane, partition) in lanes.iter_mut().zip(&partitions) {
@@ -124,7 +126,8 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
     lanes
 }
 
-/// The leader's log. Without a leader, the one with the highest high watermark, because the records are still there.
+/// Returns the leader's log or, without a leader, the log with the highest high watermark, because the records are
+/// still there.
 fn best_log<'a>(moment: &Moment<'a>, index: u16) -> Option<&'a Log> {
     let replicas = moment.view.replicas.iter().filter(|replica| replica.partition == index);
     let best = replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader))?;
@@ -150,7 +153,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         symptom.kind.area() == SymptomArea::Writing
             || matches!(symptom.kind, SymptomKind::NoLeader | SymptomKind::ClusterDown)
     };
-    // An open question hides what is wrong, but not the records.
+    // An open lesson question hides the symptoms, but not the stuck records.
     let all_symptoms = &moment.request.shown.symptoms;
     let is_held_back = all_symptoms
         .of_kind(SymptomKind::Throttled)
@@ -166,7 +169,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         .find(is_closed)
         .or(symptoms.of_producers().filter(|_| is_held_back && stuck > 0));
     let is_weak = |symptom: &&Symptom| symptom.kind.area() == SymptomArea::Cluster && Some(*symptom) != closed;
-    // Workers finish records out of order. So no offset tells how far they have come, or what comes again.
+    // Workers finish records out of order, so no single offset shows their progress or which records are redelivered.
     let has_workers = moment.world.group().application.workers > 1;
     let mut lane = FlowLane {
         partition: Some(index),
@@ -192,8 +195,8 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     }
     let mut front = partition.position.or(partition.committed).unwrap_or(0);
     let end = front + partition.unprocessed + partition.finished_ahead;
-    // The position of a consumer that has crashed stays in view until the next one begins. A group without members
-    // has no position, because its offsets may be reset.
+    // A crashed consumer's position stays visible until the next consumer takes over. An empty group has no position,
+    // because its offsets may be reset.
     if has_marks && !has_workers && !lane.is_read && moment.view.group.members > 0 {
         front = work.position(index).unwrap_or(front).min(end);
     }
@@ -233,7 +236,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         }
         lane.records.push((place(offset), record));
     }
-    // Those that are not committed have a bar of their own.
+    // Uncommitted records are left out, because they have a bar of their own.
     lane.read = read(
         moment,
         story,
@@ -251,8 +254,8 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     lane
 }
 
-/// Some records in front of that offset. If they come too fast for the eye, they change about once a second. They
-/// then have no offsets, which would suggest a gap in the log.
+/// Returns the last few consumed records before `end`, newest first. If they come too fast to follow, they update about
+/// once a second and omit their offsets, which would suggest a gap in the log.
 fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
     const MAX: u64 = 12;
     let per_s = f64::from(moment.world.rate()) * story.speed / moment.view.partitions.len() as f64;
@@ -277,14 +280,14 @@ fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset:
         Some(detour) if detour.place == DetourPlace::Main => {
             (record.came, record.travels) = ((Station::Dead, story.age_ms(detour.since_us)), true);
         }
-        // It is in a retry topic, and its consumer has not moved on yet.
+        // The record is already in a retry topic, but its consumer has not moved on yet.
         Some(_) => return None,
         None => {}
     }
     Some(record)
 }
 
-/// Marks the record at the front if it has failed and is tried again there.
+/// Marks the record at the front of the lane as failed if it blocks the partition while it is retried.
 fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
     let id = moment.world.topic_id().map(|topic| topic.partition_at(index));
     let stands = moment.run.projections().retries.stands().iter();
@@ -309,7 +312,8 @@ fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
     (record.is_quiet, record.travels) = (false, true);
 }
 
-/// The stripes are at multiples of a power of two, so each of them stays the same record while the pile moves.
+/// Samples the offsets `front..end` for the stripes of a pile. The stride is a power of two, so each stripe keeps its
+/// record while the pile moves.
 fn stripes(story: &Story, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Colour, bool)> {
     let stride = (end - front).div_ceil(FlowLane::STRIPES).next_power_of_two();
     let offsets = (front - front % stride..end).step_by(stride as usize);
@@ -325,7 +329,7 @@ fn stripes(story: &Story, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Co
     offsets.map(stripe).collect()
 }
 
-/// The pile of a share group: the records that are not finished. Members hold some of them under a lock (KIP-932).
+/// Fills a lane with a share group's unfinished records. Members hold some of them under a lock (KIP-932).
 fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowLane) {
     let Some(group) = moment.shared else { return };
     let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
@@ -353,7 +357,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
         {
             let left = until_us.saturating_sub(moment.now);
             (record.look, record.is_quiet) = (RecordLook::Acquired(member), false);
-            // Most locks are given back at once.
+            // Most locks are released at once, so only a long one gets a timer.
             let is_long = left < lock_us - lock_us / 20;
             record.timer = is_long.then(|| (left as f64 / lock_us as f64, seconds_down(left)));
         }
@@ -362,9 +366,9 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
     lane.stripes = stripes(story, log, state.end.min(last), last);
 }
 
-/// Adds the records that are on their way and have no tile yet.
+/// Adds the records that are in flight to a lane and have no tile yet.
 pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLane], consumers: &[FlowConsumer]) {
-    /// After this wall time a record has reached its pile.
+    /// The wall-clock time that a record takes to reach its pile.
     const WAY_MS: f64 = 1_400.0;
     const MAX_ARRIVING: u64 = 6;
     let handled = consumers.iter().flat_map(|consumer| &consumer.records);
@@ -402,7 +406,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                 lane.records.push((lane.waiting - 1, record));
             }
         }
-        // A dead letter that is sent back is in neither topic for a moment.
+        // A redriven dead letter is briefly in neither topic.
         let redriven = moment
             .traffic
             .detours

@@ -1,4 +1,5 @@
-//! What the picture shows of a run at one moment. It knows how many rows there is room for, but no places.
+//! The data that the picture shows of a run at one moment. The model knows how many rows fit, but does not position
+//! them.
 
 mod consumers;
 mod lanes;
@@ -47,13 +48,13 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) has_real_records: bool,
     /// Whether most records have no key.
     pub(super) is_keyless: bool,
-    /// What stands for any second part of a compound key: `user-n`.
+    /// A placeholder for the second part of a compound key, such as `user-n`.
     pub(super) second_part: Option<String>,
     pub(super) sources: Vec<FlowSource>,
-    /// If there are any, they stand for the only source.
+    /// The producer cards. If there are any, they are drawn instead of the only source.
     pub(super) senders: Vec<FlowSender>,
     pub(super) typed: Vec<TypedKey>,
-    /// Records that wait in front of `send()`.
+    /// The number of records that wait for a blocked `send()`.
     pub(super) backlog: u64,
     pub(super) producers_symptom: Option<Symptom>,
     pub(super) lanes: Vec<FlowLane>,
@@ -61,26 +62,26 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) links: Vec<FlowLink>,
     pub(super) side_lanes: Vec<SideLane>,
     pub(super) tail: Option<Tail>,
-    /// The rate that has the full width, in records per second.
+    /// The rate at which a band has its full width, in records per second.
     pub(super) full_rate: f64,
-    /// Whether the lanes keep most of their room for a pile.
+    /// Whether the lanes reserve most of their length for a pile.
     pub(super) expects_lag: bool,
-    /// The lag that has half of the full length.
+    /// The lag, in records, at which a pile reaches half of its maximum length.
     pub(super) half_lag: f64,
-    /// What the open step points at, each with its label.
+    /// The targets that the current lesson step highlights, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
     pub(super) marks: Rc<Pointed>,
     pub(super) symptoms: Rc<Symptoms>,
     pub(super) intended: IntendedSymptoms,
-    /// How the keys of the story find their partitions; empty if the keys are not drawn.
+    /// The steps from the highlighted keys to their partitions; empty if the keys are not drawn.
     pub(in crate::views::flow) hash: Vec<HashChain>,
-    /// The height of their place below the columns; 0 without one.
+    /// The height of the hash chains' area below the columns; 0 if it is not drawn.
     pub(super) hash_height: f64,
     pub(super) has_hash_steps: bool,
     pub(super) is_preview: bool,
 }
 
-/// What the parts of the model are read from.
+/// The state of the run at one moment, from which the parts of the model are built.
 struct Moment<'a> {
     request: DrawingRequest<'a>,
     run: &'a Run,
@@ -103,7 +104,7 @@ impl Moment<'_> {
 }
 
 impl FlowModel {
-    /// Reads the run.
+    /// Builds the model from the current state of the requested run.
     pub(in crate::views::flow) fn new(request: DrawingRequest) -> Self {
         let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
         let (world, view) = (run.focus(), shown.own_view(run));
@@ -125,7 +126,7 @@ impl FlowModel {
         let story = Story::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
         let tail = Tail::new(&moment, &story);
         let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
-        // The members of a share group need the room for their many links.
+        // A share group hides the keys, because its members need the space for their many links.
         let keys = moment.draws(Detail::Hash) && moment.shared.is_none();
         let extras = Extras {
             keys,
@@ -145,7 +146,7 @@ impl FlowModel {
             side_lanes: side_lanes.len(),
             workers: moment.shared.is_none() && world.group().application.workers > 1,
         };
-        // It does not depend on the key, so that the picture does not jump when the key changes.
+        // The height does not depend on the key, so that the picture does not jump when the key changes.
         let hash_height = match (
             extras.keys && !request.playback.is_comparing() && !request.choices.is_preview,
             request.size.1,
@@ -158,7 +159,7 @@ impl FlowModel {
         let room = (request.size.0, request.size.1 - hash_height);
         let columns = Columns::new(room, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
-        // The records of less than a second; at a low rate, those of several seconds.
+        // Less than a second's worth of records; at a low rate, several seconds' worth.
         let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
         let mut lanes = lanes::lanes(&moment, &story, &columns);
         let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
@@ -224,7 +225,7 @@ impl FlowModel {
         }
     }
 
-    /// What the producers do with a key: `hash mod 6`.
+    /// Returns a short label for how the producers choose a partition, such as `hash mod 6`.
     pub(super) fn partitioner(&self) -> String {
         match self.is_keyless {
             true => "no key".to_owned(),
@@ -233,7 +234,7 @@ impl FlowModel {
         }
     }
 
-    /// The x of the line from the hash down to its steps; `None` if other things are in its way.
+    /// The x of the line from the hash down to its steps; `None` if the steps are not drawn or something is in the way.
     pub(in crate::views::flow) fn hash_stem(&self) -> Option<f64> {
         let is_free =
             self.hash_height > 0.0 && !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
@@ -241,7 +242,7 @@ impl FlowModel {
     }
 }
 
-/// The things that have a label now, and then the others, each of them once.
+/// Returns each highlighted target once: first those with a label, then the others.
 fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
     let labelled = pointed
         .labels

@@ -17,20 +17,20 @@ pub(in crate::views::flow) struct SideLane {
     pub(in crate::views::flow) tier: Option<(u8, Micros)>,
     pub(in crate::views::flow) topic: String,
     pub(in crate::views::flow) waiting: u64,
-    /// The oldest first. Each has the share of its wait that is over.
+    /// The waiting records, oldest first, each with the fraction of its delay that has elapsed.
     pub(in crate::views::flow) records: Vec<(f64, FlowRecord)>,
-    /// The last records that have succeeded here, the newest first.
+    /// The last records that were processed successfully from this retry topic, newest first.
     pub(in crate::views::flow) handled: Vec<FlowRecord>,
-    /// Records that came here during the run.
+    /// The number of records that have entered this topic during the run.
     pub(in crate::views::flow) entered: u64,
-    /// Records that have succeeded here, or dead letters that were sent back.
+    /// The number of records processed successfully from this retry topic, or of dead letters redriven.
     pub(in crate::views::flow) left: u64,
-    /// Whether dead letters are sent back to it, and not to the topic (`redrive.to`).
+    /// Whether dead letters are redriven to this retry topic instead of the main topic (`redrive.to`).
     pub(in crate::views::flow) takes_redrives: bool,
 }
 
 impl SideLane {
-    /// With more records, only the named ones are large.
+    /// The maximum number of records that are all drawn large. With more, only the named ones are.
     pub(in crate::views::flow) const LARGE: usize = 7;
     const MAX: usize = 200;
 
@@ -62,7 +62,7 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
             .collect();
         sort_by_key(&mut here, |(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
-        // The sample is the same from one moment to the next.
+        // Sample by sequence number, so that the sample is stable from one frame to the next.
         let stride = here.len().div_ceil(SideLane::MAX).next_power_of_two() as u32;
         here.retain(|(id, _)| id.1 % stride == 0 || story.named.iter().any(|record| record.id == *id));
         let shown = here.iter().map(|(id, detour)| waiting(story, *id, detour, is_few));

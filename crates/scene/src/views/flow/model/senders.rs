@@ -1,4 +1,4 @@
-//! Two producers that write one key with different partitioners. They are drawn in the place of that key.
+//! Two producers that write one key with different partitioners. Their cards are drawn instead of that key.
 
 use super::sources::partition_by;
 use super::{FlowSource, Moment};
@@ -7,21 +7,21 @@ use partitura_lesson::Target;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowSender {
-    /// The producer's label in the open step, or else `producer 2`.
+    /// The producer's label in the current lesson step, or a default such as `producer 2`.
     pub(in crate::views::flow) name: String,
-    /// The name of its hash function.
+    /// The name of the partitioner's hash function.
     pub(in crate::views::flow) hash: &'static str,
-    /// Where it puts the key.
+    /// The partition that the producer chooses for the key.
     pub(in crate::views::flow) partition: u16,
 }
 
-/// Whether the topic has such producers.
+/// Whether the topic has exactly one key, and two producers with different partitioners.
 pub(super) fn are_drawn(moment: &Moment) -> bool {
     let (world, view) = (moment.world, moment.view);
     world.keys().len() == 1 && view.producers.len() == 2 && partitioners(world, view).len() == 2
 }
 
-/// `None` if there are other keys by now, or if a partitioner does not hash.
+/// Returns a card for each producer. `None` unless there is exactly one source and every partitioner hashes the key.
 pub(super) fn senders(moment: &Moment, sources: &[FlowSource]) -> Option<Vec<FlowSender>> {
     let [source] = sources else { return None };
     let sender = |number| {

@@ -15,29 +15,29 @@ use partitura_run::projections::traffic::{Route, RouteKey};
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
-/// A key, or several together.
+/// The start of one or more bands: a key, or several keys that share a row.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowSource {
-    /// `None` for all keys without a row of their own.
+    /// The key without its salt or second part; `None` for all keys without a row of their own.
     pub(in crate::views::flow) subject: Option<KeyId>,
     pub(in crate::views::flow) name: String,
     pub(in crate::views::flow) mark: KeyMark,
     pub(in crate::views::flow) is_quiet: bool,
-    /// In the order of their lanes.
+    /// The source's bands, in the order of their lanes.
     pub(in crate::views::flow) bands: Vec<FlowBand>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowBand {
     pub(in crate::views::flow) id: BandId,
-    /// Its place in the model's lanes.
+    /// The index of the band's lane in `FlowModel::lanes`.
     pub(in crate::views::flow) lane: usize,
     pub(in crate::views::flow) per_s: f64,
-    /// Its records have no key, and no producer sends to its lane just now.
+    /// Whether the band carries keyless records and no producer is currently sending to its lane.
     pub(in crate::views::flow) is_idle: bool,
-    /// What the key has besides the subject: a salt such as `#3`, or a second part such as `region-3`.
+    /// The key's suffix after the subject: a salt such as `#3`, or a second part such as `region-3`.
     pub(in crate::views::flow) suffix: Option<String>,
-    /// The partition that the key had before the number of partitions changed, if that is another one.
+    /// The key's partition before the partition count changed, if it differs from the current one.
     pub(in crate::views::flow) moved_from: Option<u16>,
 }
 
@@ -45,7 +45,7 @@ pub(in crate::views::flow) struct FlowBand {
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct TypedKey {
     pub(in crate::views::flow) text: String,
-    /// The subject with that name, if the run has one.
+    /// The id of the record subject (an unsalted key) with this text, if the run has one.
     pub(in crate::views::flow) subject: Option<KeyId>,
     pub(in crate::views::flow) record: FlowRecord,
 }
@@ -83,7 +83,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
     partitions.collect::<BTreeSet<u16>>().into_iter().map(typed).collect()
 }
 
-/// Where the first producer puts that key; `None` if the key does not decide.
+/// Returns the partition that the first producer chooses for `key`, or `None` if its partitioner does not hash keys.
 pub(super) fn partition_of(moment: &Moment, key: &str, partitions: u16) -> Option<u16> {
     partition_by(partitioners(moment.world, moment.view).first()?, key, partitions)
 }
@@ -93,7 +93,8 @@ pub(super) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16)
     u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
 }
 
-/// The number of partitions before any change. A lesson also counts a change that has started its run again.
+/// The topic's initial partition count. In a lesson, this is the scenario's count, even if a change has restarted the
+/// run.
 pub(super) fn first_partitions(moment: &Moment) -> u16 {
     let written = moment.run.scenario().setup.topics.get(moment.world.topic);
     written
@@ -176,7 +177,8 @@ pub(super) fn sources(
     rows.map(source).collect()
 }
 
-/// What a key has besides its subject: `#3` for `ad-1#3`, and `region-3` for `ad-1|region-3`.
+/// Returns the part of `key` after `subject`: `#3` for `ad-1#3`, and `region-3` for `ad-1|region-3`. `None` if there is
+/// no such part.
 pub(super) fn suffix(subject: &str, key: &str) -> Option<String> {
     let rest = key.strip_prefix(subject).filter(|rest| !rest.is_empty())?;
     Some(rest.trim_start_matches('|').to_owned())
@@ -190,7 +192,7 @@ fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
     partition_of(moment, key, first).filter(|before| *before != now)
 }
 
-/// The subjects that get a row, from top to bottom, and the number of the others.
+/// Returns the subjects (unsalted keys) that get a row, from top to bottom, and the number left out.
 fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
     let workload = moment.world.keys();
     let has_place = |subject: &KeyId| moment.traffic.routes.place_of(*subject).is_some();
@@ -205,11 +207,11 @@ fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (V
     let is_new = |key: &str| subjects.iter().all(|subject| story.palette.text(*subject) != key);
     let most = most - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
     if all > most {
-        // The workload has its most frequent subjects first.
+        // The workload lists its most frequent subjects first.
         sort_by_key(&mut subjects, |subject| !story.keys.contains(subject));
         subjects.truncate(most - 1);
     }
-    // Few bands cross at first, so a key that moves later is seen to do so.
+    // Sort by initial partition, so that few bands cross at first and a key that moves later stands out.
     let first = first_partitions(moment);
     sort_by_cached_key(&mut subjects, |subject| {
         (partition_of(moment, story.palette.text(*subject), first), *subject)

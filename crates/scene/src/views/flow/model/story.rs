@@ -1,4 +1,4 @@
-//! The keys and the records that the picture is about. They have names, and the others step back.
+//! The keys and records that the picture highlights. Highlighted records get a name, and the others are dimmed.
 
 use super::Moment;
 
@@ -11,25 +11,25 @@ use partitura_run::RecordName;
 use partitura_run::projections::traffic::{NamedRecord, RecordId};
 use std::rc::Rc;
 
-/// Up to this number of records in a second of wall time, the eye can follow each of them.
+/// The highest rate, in records per wall-clock second, at which the eye can follow each record.
 const FOLLOWED_PER_S: f64 = 16.0;
-/// The most records that have a name at once.
+/// The maximum number of recent records that are named automatically.
 const MAX_NAMED: usize = 5;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct Story {
     pub(in crate::views::flow) palette: Rc<Palette>,
-    /// The keys that stand out. If there are none, all keys are equal.
+    /// The highlighted keys. If there are none, no key is dimmed.
     pub(in crate::views::flow) keys: Vec<KeyId>,
-    /// Whether records are marked if they are read after a later one.
+    /// Whether records that are read out of order are marked.
     pub(super) shows_order: bool,
-    /// In the order of sending.
+    /// The records that are shown with a name, in the order in which they were sent.
     pub(in crate::views::flow) named: Vec<NamedRecord>,
     titles: Vec<(RecordId, RecordTitle)>,
     pub(in crate::views::flow) now: Micros,
-    /// Virtual time for each unit of wall time.
+    /// The playback speed: simulated time per unit of wall-clock time.
     pub(in crate::views::flow) speed: f64,
-    /// Whether each record travels as a tile. Otherwise some of them do, as dots.
+    /// Whether the rate is low enough to animate each record as a tile. Otherwise a sample is shown as dots.
     pub(in crate::views::flow) is_slow: bool,
 }
 
@@ -62,7 +62,8 @@ impl Story {
         let of_step: Vec<_> = pointers
             .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
             .collect();
-        // A record from before the use of a control is still the same record.
+        // A record sent before the user operated a lesson control is still the same record, so it keeps the step's
+        // label.
         let used_us = request.playback.control_use().map(|used| used.at_us);
         let is_older = |name: &RecordName| {
             all.iter()
@@ -127,7 +128,8 @@ impl Story {
         if keys.is_empty() && moment.is_lesson() && request.choices.key.as_deref().is_none() {
             keys = palette.story().to_vec();
         }
-        // The rate that is set does not waver. It is too low only if other parts of the run write to the topic.
+        // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
+        // the topic.
         let steady_rate = f64::from(moment.world.rate()).max(0.5 * rate);
         Self {
             palette: palette.clone(),
@@ -150,12 +152,12 @@ impl Story {
         RecordName { subject, sequence }
     }
 
-    /// How long ago that was, in milliseconds of wall time at this speed.
+    /// Returns the time since `at_us`, in wall-clock milliseconds at the current playback speed.
     pub(in crate::views::flow) fn age_ms(&self, at_us: Micros) -> f64 {
         self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
     }
 
-    /// A plain record that was sent at that time.
+    /// Builds a record with the plain look at `station`, which left its source at `sent_us`.
     pub(super) fn record(&self, id: RecordId, partition: u16, station: Station, sent_us: Micros) -> FlowRecord {
         let title = self.titles.iter().find(|(other, _)| *other == id);
         FlowRecord {

@@ -1,4 +1,5 @@
-//! What comes after the consumers: a sum, their database, the service that they call, or the order of the named records.
+//! The column right of the consumers: a sum, their database, the service that they call, or the read order of the named
+//! records.
 
 use super::consumers::handled;
 use super::sources::suffix;
@@ -19,36 +20,37 @@ pub(in crate::views::flow) enum Tail {
     Service {
         is_down: bool,
     },
-    /// The named records that were read, the first one first.
+    /// The named records that were read, in the order of reading.
     Order(Vec<FlowRecord>),
 }
 
-/// The effects of the processed records.
+/// The database that the consumers write to, with the effects of the processed records.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(in crate::views::flow) struct FlowDatabase {
     pub(in crate::views::flow) effects: EffectMetrics,
-    /// The records that were sent, for its size.
+    /// The number of records sent, at which the database is drawn as full.
     pub(in crate::views::flow) sent: u64,
 }
 
-/// The total of one subject.
+/// The total count of one subject (an unsalted key), summed over the consumers.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowSum {
     pub(in crate::views::flow) name: String,
     pub(in crate::views::flow) mark: KeyMark,
-    /// The records about it that each consumer has processed, if there are any.
+    /// The counts of each consumer that has processed records of the subject.
     pub(in crate::views::flow) counts: Vec<ConsumerCounts>,
     pub(in crate::views::flow) total: u64,
-    /// The records about it that were sent; `None` while a question is open, which also hides the total.
+    /// The number of the subject's records that were sent; `None` while a lesson question is open, which also hides the
+    /// total.
     pub(in crate::views::flow) sent: Option<u64>,
 }
 
-/// What one consumer has counted of a subject.
+/// One consumer's count of the records of a subject (an unsalted key).
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct ConsumerCounts {
     pub(in crate::views::flow) node: NodeId,
     pub(in crate::views::flow) whole: u64,
-    /// A count for each key, with what the key has besides the subject. With too many keys, only the whole.
+    /// The count for each key of the subject, labelled with the key's suffix. With too many keys, only the total.
     pub(in crate::views::flow) parts: Vec<(String, u64)>,
 }
 
@@ -83,14 +85,14 @@ impl Tail {
                 .copied()
                 .or(split)
                 .or(moment.world.keys().first().copied()),
-            // Beside the settings, a small window needs its room for the lanes.
+            // Beside the settings panel, a small window needs its space for the lanes.
             false => split.filter(|_| moment.request.size.0 >= 760.0),
         };
         let subject = subject.filter(|_| moment.draws(Detail::Sum))?;
         Some(Self::Sum(sum(moment, story, subject)))
     }
 
-    /// Whether that record has its tile here.
+    /// Whether the record is in the read order list, and so has its tile there.
     pub(super) fn lists(&self, id: RecordId) -> bool {
         matches!(self, Self::Order(records) if records.iter().any(|record| record.id == FlowRecordId::Record(id)))
     }
@@ -145,7 +147,7 @@ fn order(story: &Story) -> Vec<FlowRecord> {
                 ..handled(story, &record, Station::RetryDone(tier))
             },
         };
-        // Only what the list shows counts as late.
+        // A record only counts as late relative to the other records in the list.
         let overtakes =
             |other: &&NamedRecord| other.turn < named.turn && other.id.0 == named.id.0 && other.id.1 > named.id.1;
         if shown.look != RecordLook::Skipped {

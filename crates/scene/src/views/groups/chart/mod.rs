@@ -9,21 +9,21 @@ use partitura_run::chart::ChartLanes;
 /// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Chart {
-    /// As given by the page.
+    /// The width that the page gives the chart.
     pub(crate) width: f64,
-    /// Follows from the lanes. It includes the labels above them and the times below.
+    /// The total height of the lanes, the labels above them and the time axis below.
     pub(crate) height: f64,
     /// Upper edge of the lanes.
     pub(crate) top: f64,
     /// Lower edge of the lanes.
     pub(crate) bottom: f64,
-    /// Time runs from left to right.
+    /// The time axis, which runs from left to right.
     pub(crate) axis: Axis,
-    /// Places and texts of the time axis.
+    /// The x and the label of each tick on the time axis.
     pub(crate) ticks: Vec<(f64, String)>,
-    /// From top to bottom.
+    /// The lanes, from top to bottom.
     pub(crate) lanes: Vec<ChartLane>,
-    /// The oldest first.
+    /// The bands that mark the rebalances, oldest first.
     pub(crate) bands: Vec<RebalanceBand>,
 }
 
@@ -67,38 +67,38 @@ impl Chart {
     }
 }
 
-/// Converts moments to places.
+/// The chart's time axis, which maps times to x coordinates.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct Axis {
     /// The virtual time at the left end.
     pub(crate) from_us: Micros,
-    /// The virtual time at the right end. In a young run it lies in the future.
+    /// The virtual time at the right end. Early in a run it lies in the future.
     pub(crate) until_us: Micros,
-    /// Nothing is drawn beyond it.
+    /// The current virtual time. Nothing is drawn beyond it.
     pub(crate) now_us: Micros,
-    /// Place of the first moment, in pixels.
+    /// The x of `from_us`, in pixels.
     pub(crate) x0: f64,
-    /// Place of the last moment, in pixels.
+    /// The x of `until_us`, in pixels.
     pub(crate) x1: f64,
 }
 
-/// Least distance of two ticks, in pixels.
+/// The minimum distance between two ticks, in pixels.
 const APART: f64 = 64.0;
 
 impl Axis {
-    /// The place of a moment, clamped to the axis.
+    /// Returns the x of a time, clamped to the axis.
     pub(crate) fn x(&self, at: Micros) -> f64 {
         let at = at.clamp(self.from_us, self.until_us);
         let span = (self.until_us - self.from_us).max(1);
         self.x0 + (self.x1 - self.x0) * (at - self.from_us) as f64 / span as f64
     }
 
-    /// The visible part of a time span.
+    /// Returns the x range of the visible part of a time span, or `None` if it lies outside the axis.
     pub(crate) fn seen(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
         (until >= self.from_us && from <= self.until_us).then(|| (self.x(from), self.x(until)))
     }
 
-    /// Places and texts.
+    /// Returns the x and the label of each tick.
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         const STEPS: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
         let span = (self.until_us - self.from_us).max(1);
@@ -117,49 +117,49 @@ impl Axis {
 pub(crate) struct RebalanceBand {
     /// The band's left edge, in pixels.
     pub(crate) x: f64,
-    /// At least [`NARROWEST`].
+    /// The band's width in pixels, at least [`NARROWEST`].
     pub(crate) w: f64,
-    /// The event that led to it.
+    /// The event that triggered the rebalance.
     pub(crate) reason: EventId,
-    /// The generation after it.
+    /// The group's generation after the rebalance.
     pub(crate) generation: u32,
-    /// Whether it has not ended yet.
+    /// Whether the rebalance is still in progress.
     pub(crate) is_open: bool,
-    /// Number of rebalances.
+    /// The number of rebalances merged into the band.
     pub(crate) count: u32,
-    /// `None` if newer rebalances have taken the space.
+    /// The band's label; `None` if the labels of newer rebalances have taken the space.
     pub(crate) label: Option<RebalanceLabel>,
     /// Text for the tooltip and for screen readers.
     pub(crate) title: String,
 }
 
-/// Two lines above a band.
+/// The two-line label above the band of a rebalance.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct RebalanceLabel {
     /// The label's left edge, in pixels.
     pub(crate) x: f64,
     /// The label's estimated width, in pixels.
     pub(crate) w: f64,
-    /// Whether the band is at its right end.
+    /// Whether the label extends to the left of its band instead of to the right.
     pub(crate) is_left: bool,
-    /// 0 is the row next to the lanes.
+    /// The label's row, where 0 is the row next to the lanes.
     pub(crate) row: u8,
-    /// `gen 3`, and with space `gen 3 · 2.9 s · 5 moved`.
+    /// The first line: `gen 3`, or `gen 3 · 2.9 s · 5 moved` if there is space.
     pub(crate) first: String,
-    /// The reason.
+    /// The second line: the reason for the rebalance, or empty if it does not fit.
     pub(crate) second: String,
 }
 
-/// Rows of labels.
+/// The number of rows for rebalance labels.
 pub(crate) const ROWS: u8 = 2;
-/// Height of a row.
+/// The height of a row of rebalance labels, in pixels.
 pub(crate) const ROW: f64 = 32.0;
 const NARROWEST: f64 = 2.0;
-/// Estimated width of a letter, and of the space around a text.
+/// The estimated width of a letter. `AROUND` is the padding around a text.
 const LETTER: f64 = 6.1;
 const AROUND: f64 = 12.0;
 
-/// The visible bands, the oldest first. The newest ones get their labels first.
+/// Returns the visible rebalance bands, oldest first. Newer bands have priority for label space.
 pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
     let mut bands: Vec<(RebalanceBand, &ExplainedRebalance)> = Vec::new();
     for told in &past.rebalances {
@@ -197,7 +197,7 @@ pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
     bands.into_iter().map(|(band, _)| band).collect()
 }
 
-/// The label, in the lowest row with space beside the labels that are there.
+/// Lays out a band's label in the lowest row with space beside the existing labels. Returns `None` if it fits nowhere.
 fn label(
     band: &RebalanceBand,
     told: &ExplainedRebalance,
@@ -211,11 +211,11 @@ fn label(
     let why = told.why.as_str();
     let brief = wide(&short).max(wide(why));
     for (first, second, w) in [(&long, why, full), (&short, why, brief), (&short, "", wide(&short))] {
-        // Without space to the right of its band, it is left of the end of the band.
+        // If the label does not fit to the right of its band, it ends at the band's right edge.
         let is_left = band.x + w > axis.x1;
         let x = if is_left { band.x + band.w - w } else { band.x };
-        // It is left of all labels in its row and above, because their lines go down through its row. Its own line is
-        // left of the labels below.
+        // The label must be left of all labels in its row and above, because their lines go down through its row. Its
+        // own line must be left of the labels below.
         let line = if is_left { x + w } else { x };
         let free = |row: &usize| {
             taken[*row..].iter().all(|edge| x + w + 4.0 <= *edge)
@@ -237,7 +237,7 @@ fn label(
     None
 }
 
-/// The short form, and the one with all metrics.
+/// Returns the first line of a rebalance's label, in a short form and with all metrics.
 fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (String, String) {
     let one = &told.rebalance;
     // The classic protocol knows the new generation only when all members have joined.

@@ -12,7 +12,7 @@ use partitura_engine::log::TransactionState;
 use partitura_format::{grouped, shortened_among, time_up};
 use partitura_lesson::IntendedSymptom;
 
-/// The distance between two cards, at least and at most.
+/// The minimum and maximum distance between the centres of two cards.
 const PITCH: (f64, f64) = (64.0, 190.0);
 
 pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], room: Rect) {
@@ -131,7 +131,7 @@ fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
     let state = match (notice, transaction) {
         (Some(notice), _) => line(0.0, &notice).ink(if writer.is_gone { Ink::Bad } else { Ink::Warn }),
         (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
-        // The time could be the answer to an open question.
+        // The time left could give away the answer to the lesson's open question.
         _ => match left.filter(|_| !sheet.playback.is_asking()) {
             Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_up(left_us)))
                 .or(line(0.0, word), rect.w)

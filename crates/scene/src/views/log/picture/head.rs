@@ -68,8 +68,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         true => copy.broker.clone(),
         false => format!("{} · {}", copy.broker, copy.role),
     };
-    // The most urgent one gets its room first.
-    // A narrow head keeps the end, which has the bytes of a record.
+    // The most urgent text gets its space first. A narrow header keeps only the end of the batch text, which has the
+    // bytes per record.
     let batch = match copy.last_batch.split_once(", ") {
         Some((_, end)) if sheet.is_narrow() => end.to_owned(),
         _ => copy.last_batch.clone(),

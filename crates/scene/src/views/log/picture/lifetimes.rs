@@ -1,4 +1,4 @@
-//! A bar above each record for the time that it has left, and a line at the height of a new one.
+//! Draws a bar above each record for its remaining retention time, and a line at the height of a new record's bar.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
         let mut label = text_at(x, y, font - 1.0, &lifetime.label).strong().middle();
         label.at.x += (log.lives.x - label.bounds().x).max(0.0) - (label.bounds().right() - log.lives.right()).max(0.0);
-        // Of neighbours that cover each other, the first one has a label.
+        // Where neighbouring labels would overlap, only the first is drawn.
         if !lifetime.label.is_empty() && !taken.iter().any(|other| other.overlaps(&label.bounds())) {
             let bounds = label.bounds();
             let struck = PathData::lines(&[(bounds.x, y), (bounds.right(), y)]);

@@ -1,4 +1,4 @@
-//! Draws the logs below each other, and those who write to them on their right.
+//! Draws the logs one below the other, with their writers on the right.
 
 mod cards;
 mod head;

@@ -1,4 +1,4 @@
-//! The places of the logs. Texts have a fixed height. Records, bars and readers share the rest of the room.
+//! The layout of the logs. Text has a fixed height. Records, bars and readers share the remaining space.
 
 use crate::drawing::Sheet;
 use crate::views::log::scene::{LogScene, ReplicaLog, Topic};
@@ -6,23 +6,25 @@ use crate::views::log::strip::COLUMNS;
 use partitura_draw::Rect;
 use std::ops::Range;
 
-/// The height of a record, at least and at most.
+/// The minimum and maximum height of a record.
 const TILE: (f64, f64) = (16.0, 190.0);
-/// The height of the bars of time, and that of a reader, as a multiple of a record's.
+/// The height of the retention bars, as a multiple of the height of a record. `READER` is that factor for the row of a
+/// group.
 const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
-/// The columns that a lane has room for. It takes the next step only when it is full, so that its records stand still.
+/// The possible capacities of a lane, in columns. A lane moves to the next one only when it is full, so that its
+/// records rarely shift.
 const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
 
-/// One copy at its place.
+/// One replica's log with the bounds of all its parts on screen.
 pub(super) struct PlacedLog<'s> {
     pub(super) topic: &'s Topic,
     pub(super) copy: &'s ReplicaLog,
-    /// `orders-0-B3`.
+    /// The id of the log in the drawing, from its topic, partition and broker: `orders-0-B3`.
     pub(super) id: String,
     /// The height of a line of text.
     pub(super) line: f64,
-    /// The line that says what its topic keeps, if it is the first copy of that.
+    /// The line for the topic's retention policy. Only the first log of a topic can have one.
     pub(super) policy: Option<Rect>,
     pub(super) head: Rect,
     pub(super) lives: Rect,
@@ -30,12 +32,12 @@ pub(super) struct PlacedLog<'s> {
     pub(super) lane: Rect,
     /// The row of the records in the lane. Their offsets are below it.
     pub(super) tiles: Rect,
-    /// The line below the lane, for the names of the lines in it. It can have no height.
+    /// The row below the lane, for the label of the high watermark or last stable offset. Its height can be 0.
     pub(super) foot: Rect,
     pub(super) readers: Vec<Rect>,
-    /// The room for the newest record of each key.
+    /// The bounds of the table with the newest record of each key.
     pub(super) latest: Option<Rect>,
-    /// The x in front of each column, and behind the last one.
+    /// The x coordinate of each column's left edge, and of the last column's right edge.
     borders: Vec<f64>,
 }
 
@@ -56,12 +58,12 @@ impl PlacedLog<'_> {
         Rect::new(slot.x + gap, slot.y, slot.w - 2.0 * gap, slot.h)
     }
 
-    /// The border behind its last entry.
+    /// The index of the column border after the log's last entry.
     pub(super) fn end(&self) -> usize {
         self.copy.strip.border(u64::MAX)
     }
 
-    /// The end of the lane that no record reaches.
+    /// The free area at the right end of the lane, where new records enter.
     pub(super) fn inlet(&self) -> Rect {
         Rect::new(
             self.tiles.right(),
@@ -72,17 +74,17 @@ impl PlacedLog<'_> {
     }
 }
 
-/// What all logs of a picture have in common.
+/// The sizes and options that all logs of a picture share.
 #[derive(Clone, Copy)]
 struct Scale {
     line: f64,
     tile: f64,
-    /// Between two logs.
+    /// The gap between two logs.
     gap: f64,
     has_segments: bool,
-    /// Whether there is room for the lines that only explain.
+    /// Whether there is space for explanatory lines, such as the retention policy.
     has_notes: bool,
-    /// Whether there is space for the names of the lines in a lane.
+    /// Whether there is space below a lane to label the high watermark or last stable offset.
     has_feet: bool,
 }
 
@@ -139,7 +141,8 @@ fn slots(topic: &Topic) -> usize {
         .unwrap_or(COLUMNS)
 }
 
-/// Whether the picture has only a short compacted log. Its table then takes the room of the readers.
+/// Whether the picture has only one short compacted log without readers. A table of each key's newest record is then
+/// drawn below it.
 fn has_latest(scene: &LogScene) -> bool {
     const MAX_KEYS: usize = 8;
     let [topic] = &scene.topics[..] else { return false };
@@ -153,7 +156,7 @@ fn has_latest(scene: &LogScene) -> bool {
             .is_some_and(|newest| newest.len() <= MAX_KEYS)
 }
 
-/// The logs from the top of the room, and the lower edge of the last one.
+/// Stacks the logs from the top of `room`. Returns them, and the y of the bottom edge.
 fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
     let (Scale { line, tile, .. }, mut y, mut logs) = (scale, room.y, Vec::new());
     let mut row = |height: f64| {
@@ -216,7 +219,7 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
                 borders: [tiles.x].into_iter().chain(ends).collect(),
             });
         }
-        // The note on the partitions without a log.
+        // Reserve a row for the text about the hidden partitions.
         row(if topic.hidden > 0 { line + 4.0 } else { 0.0 });
     }
     let bottom = row(0.0).y;

@@ -1,4 +1,4 @@
-//! A group below a log: its consumer stands at its position, and behind it lie the records that it has got.
+//! Draws a group below a log: its consumer at its position, and to the left the records that it has processed.
 
 use super::places::PlacedLog;
 use super::records::tile;
@@ -69,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
 }
 
-/// A small tile for each record that the group has got. If it has skipped records, a cross for each of those.
+/// Draws a small tile for each record that the group has processed, and a cross for each that it has skipped.
 fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape> {
     let has_skipped = reader
         .counts
@@ -97,7 +97,8 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
     shapes
 }
 
-/// As many words as fit into the row, near that x, and all of them as a sentence.
+/// Returns the group's labels that fit into `row`, placed close to the x `near`, and the text of all labels as a
+/// sentence.
 fn words(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];

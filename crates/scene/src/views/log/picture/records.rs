@@ -1,4 +1,4 @@
-//! What a log has at each offset: a record, a marker, or nothing any more.
+//! Draws what a log has at each offset: a record, a transaction marker, or an empty slot.
 
 use super::places::PlacedLog;
 use super::transactions::outcome_ink;
@@ -29,7 +29,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
         _ if copy.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
         _ => RecordLook::Plain,
     };
-    // A record can be in several topics and copies, and twice in one log.
+    // A record can be in several topics and replicas, and twice in one log.
     let log_number = (copy.id.0.topic.0 % 8) << 5 | u16::from(copy.id.1.0 % 32);
     let tile = sheet
         .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
@@ -63,7 +63,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             _ if copy.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.push(symbols::empty_places([rect], Ink::Edge));
             }
-            // The records of a busy log change their places too often to be followed.
+            // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
             (_, Some(tile)) if copy.is_leader => sheet.record(tile.along([log.inlet().centre()])),
             (_, Some(tile)) => sheet.record(tile.without_name()),
@@ -142,7 +142,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         let own = pointed
             .is_marking
             .then_some(Target::Offset(index, column.offsets.start));
-        // Its number is a part of it.
+        // The target includes the offset label below the record.
         let h = rect.h + 0.9 * log.line;
         for target in pointed.targets.iter().copied().filter(is_here).chain(own) {
             sheet.target(target, Rect { h, ..rect });

@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     sheet.layer(format!("lane-{}", log.id), shapes);
 }
 
-/// A closed segment has a ring for the time that retention leaves it.
+/// Draws the frame of a segment with its label. A closed segment gets a ring for its remaining retention time.
 pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -> Vec<Shape> {
     let (ground, ink) = match state {
         SegmentState::Active => (Ink::Panel.fill(), Ink::Text),

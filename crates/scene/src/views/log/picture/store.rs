@@ -1,4 +1,4 @@
-//! What only the remote store's row has: the line above it, and the symbols of its symptom.
+//! Draws the parts that only the remote store's row has: its header, and the symbols of its symptom.
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
@@ -28,7 +28,8 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
     sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
 }
 
-/// The symbols in the store's lane: nothing gets through, or all is deleted.
+/// Draws the symbols in the remote store's lane: a no-entry sign if it has a symptom, and a bin if all its segments are
+/// deleted.
 pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some((words, is_lost)) = &store.emptied {

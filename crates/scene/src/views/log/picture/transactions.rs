@@ -49,7 +49,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.font - 1.0,
             one.outcome.words(),
         );
-        // Nothing follows an open one in its row.
+        // No bracket follows an open one in its row, so the label can use the rest of the row.
         let room = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
         shapes.extend((label.width() <= room).then(|| ink.text(label)));
         sheet.keep_clear(Rect { h: 3.0, ..rect });

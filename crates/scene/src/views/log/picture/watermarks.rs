@@ -6,7 +6,7 @@ use crate::target::Target;
 use partitura_draw::{Ink, PathData, Rect, Shape, symbols, text_at};
 use partitura_lesson::Detail;
 
-/// The wall in front of an open transaction, with a shadow on all that lies behind it.
+/// Draws the last stable offset as a thick line, and shades the area `behind` it.
 pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
     let wall = PathData::lines(&[(behind.x, behind.y), (behind.x, behind.bottom())]);
     [

@@ -1,4 +1,4 @@
-//! The data of the view at one moment.
+//! The data of the view *Log* at one moment.
 
 mod store;
 
@@ -27,15 +27,15 @@ use partitura_lesson::{Detail, IntendedSymptoms};
 use partitura_run::symptom::Symptoms;
 use std::rc::Rc;
 
-/// The most partitions that are shown. If all topics fit, all are shown.
+/// The maximum number of partitions shown. If the partitions of all topics fit, all topics are shown.
 const PARTITIONS: usize = 8;
-/// The most groups below a strip.
+/// The maximum number of groups below a log.
 const READERS: usize = 3;
 
-/// The copy of a partition whose files are shown.
+/// The replica whose files are listed.
 pub type OpenedReplica = (PartitionId, BrokerId);
 
-/// The content of the view.
+/// The content of the view *Log* at one moment.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct LogScene {
     /// All topics if they have at most eight partitions together, and else the shown one.
@@ -47,25 +47,27 @@ pub(crate) struct LogScene {
 /// A topic with the logs of its partitions.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Topic {
-    /// As Kafka knows it: `orders`.
+    /// The topic's name in Kafka, such as `orders`.
     pub(crate) name: String,
-    /// Whether it is the topic that the page shows.
+    /// Whether this is the topic that the page shows.
     pub(crate) is_shown: bool,
-    /// What it keeps.
+    /// A description of the topic's cleanup policy and retention.
     pub(crate) policy: String,
-    /// Whether those are Kafka's defaults.
+    /// Whether the topic's log config has Kafka's defaults.
     pub(crate) is_usual: bool,
-    /// Whether it is compacted, and the key of each record is its subject.
+    /// Whether the topic is compacted and the key of each record is its subject.
     pub(crate) is_table: bool,
-    /// The leader of each partition, and the followers that are opened or pointed at.
+    /// The logs to draw: each partition's leader, the followers that are opened or pointed at, and the remote store of
+    /// a tiered topic.
     pub(crate) copies: Vec<ReplicaLog>,
-    /// What is wrong now, beside the title and at the partitions.
+    /// The marks for the current symptoms, beside the title and on the partitions.
     pub(crate) marks: TopicMarks,
     /// Number of partitions for which there is no space.
     pub(crate) hidden: usize,
-    /// Whether its writers use transactions. Its logs then have room for brackets at once, so that nothing jumps.
+    /// Whether the topic's writers use transactions. Its logs then reserve space for brackets from the start, so that
+    /// the layout does not jump.
     pub(crate) has_transactions: bool,
-    /// Whether producers without transactions write to it.
+    /// Whether non-transactional producers write to the topic.
     pub(crate) has_producers: bool,
 }
 
@@ -74,20 +76,20 @@ pub(crate) struct Topic {
 pub(crate) struct ReplicaLog {
     /// The replica's partition and its broker.
     pub(crate) id: OpenedReplica,
-    /// Set if it is the remote store, and no broker's copy.
+    /// Set if this log is the remote store and not a broker's replica.
     pub(crate) store: Option<StoreRow>,
-    /// `broker 3`.
+    /// The label of the replica's broker: `broker 3`.
     pub(crate) broker: String,
-    /// `leader`, `follower`, or the state of its broker.
+    /// `leader` or `follower`, or else the state of the replica's broker.
     pub(crate) role: String,
-    /// Whether it is the copy that consumers read, or would read.
+    /// Whether this is the replica that consumers read, or would read.
     pub(crate) is_read: bool,
     pub(crate) is_leader: bool,
-    /// The replica's broker does not run. The log is shown as it lies on the disk.
+    /// Whether the replica's broker is down. The log is then shown as it is on the disk.
     pub(crate) is_down: bool,
     /// The replica's records and segments.
     pub(crate) strip: LogStrip,
-    /// For each frame of the strip: its state, and the same in words.
+    /// The state and the label of each frame of the strip.
     pub(crate) states: Vec<(SegmentState, String)>,
     /// For each column: the time that its record has left. Empty if no bars are drawn.
     pub(crate) lifetimes: Vec<Option<Lifetime>>,
@@ -95,26 +97,28 @@ pub(crate) struct ReplicaLog {
     pub(crate) outcomes: Vec<Option<Outcome>>,
     /// The replica's transactions, as far as they are in the strip.
     pub(crate) brackets: Vec<Bracket>,
-    /// Whether a transaction that has not ended has this partition.
+    /// Whether an unfinished transaction includes this partition.
     pub(crate) is_in_transaction: bool,
-    /// The last stable offset and the high watermark, where they hold records back: their borders.
+    /// The column borders of the last stable offset and the high watermark. Each is `None` unless it holds records back
+    /// from consumers.
     pub(crate) lines: [Option<usize>; 2],
-    /// At most three groups. Only the copy that consumers read has any.
+    /// The groups that read the partition, at most three. Only the replica that consumers read has any.
     pub(crate) readers: Vec<Reader>,
-    /// The replica's first and its next offset, in words.
+    /// The log start offset and the log end offset, as text.
     pub(crate) metrics: String,
-    /// The replica's size, in words.
+    /// The size of the log, as text.
     pub(crate) size: String,
     /// For each column: its width, from 0 to 1, in proportion to its bytes. Empty if all columns are equally wide.
     pub(crate) widths: Vec<f64>,
-    /// What happens to it next.
+    /// A sentence on what retention or the cleaner does to the log next. Empty if nothing is due.
     pub(crate) next: String,
-    /// The newest batch of a busy log, in words.
+    /// A description of the newest batch. Empty unless the log is busy.
     pub(crate) last_batch: String,
 }
 
 impl LogScene {
-    /// The open step of a lesson points at parts of the topic in `shown`. `symptoms` are those of that topic.
+    /// Builds the scene around the topic in `shown`. `pointed` has the parts of that topic that the lesson's step
+    /// points at, and `symptoms` has its symptoms.
     pub(crate) fn from_world(
         shown: Focus,
         palette: &Palette,
@@ -152,7 +156,7 @@ impl LogScene {
         }
     }
 
-    /// Returns this scene without red for what the lesson intends.
+    /// Returns the scene without the red marking of the symptoms that the lesson intends.
     #[must_use]
     pub(crate) fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
         let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);
@@ -165,7 +169,7 @@ impl LogScene {
         self
     }
 
-    /// Marks the topics. `symptoms_of` returns the symptoms of a topic and a group of the run.
+    /// Marks each topic with its symptoms. `symptoms_of` returns the symptoms of a topic and a group of the run.
     pub(crate) fn with_symptoms(mut self, shown: Focus, symptoms_of: &dyn Fn(Focus) -> Rc<Symptoms>) -> Self {
         for topic in &mut self.topics {
             let other = shown.world().topics().find(|other| other.topic().name == topic.name);
@@ -175,8 +179,8 @@ impl LogScene {
         self
     }
 
-    /// Leaves out segments, offsets, lag and bytes, unless they are among the details. With bytes, the records of busy
-    /// logs get their widths, to one scale.
+    /// Leaves out segments, offsets, lag and bytes unless `details` has them. With bytes, the records of busy logs get
+    /// widths in proportion to their size, on a common scale.
     #[must_use]
     pub(crate) fn with_details(mut self, details: ShownDetails) -> Self {
         self.has_segments = details.has(Detail::Segments);
@@ -224,7 +228,7 @@ impl LogScene {
         self
     }
 
-    /// Leaves out the metrics and forecasts that would answer an open question.
+    /// Leaves out the metrics and forecasts that would give away the answer to the lesson's open question.
     pub(crate) fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
             topic.policy.clear();
@@ -244,7 +248,7 @@ impl LogScene {
     }
 }
 
-/// What the part of one topic is made from.
+/// The inputs for building the scene of one topic.
 struct TopicFacts<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
@@ -254,8 +258,8 @@ struct TopicFacts<'a> {
 }
 
 impl TopicFacts<'_> {
-    /// The leaders, and the other copies that are opened or pointed at. If there are too many partitions, the
-    /// worst come first. An opened one is never left out.
+    /// Builds the scene of the topic, with the leaders and the other replicas that are opened or pointed at. If there
+    /// are too many partitions, the worst come first, and an opened one is never left out.
     fn topic(&self, is_shown: bool, symptoms: &Symptoms) -> Topic {
         let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
         if partitions.len() > PARTITIONS {
@@ -322,7 +326,7 @@ impl TopicFacts<'_> {
     }
 
     fn copy(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
-        // Below the store, a lost disk is an empty lane.
+        // If the disk of a tiered partition is lost, an empty lane is drawn below the remote store.
         let (world, empty) = (self.world, (is_read && self.is_tiered(id)).then(Replica::default));
         let replica = world.replica_at(broker, id).or(empty.as_ref())?;
         let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
@@ -385,7 +389,8 @@ fn is_written_in_transactions(topic: Focus) -> bool {
         || applications.any(|one| one.has_output_to(&topic.topic().name) && one.has_transactions())
 }
 
-/// `None` for a log with few records, such as that of a lesson about something else.
+/// Describes the newest batch of a log. Returns `None` for a log with few records, as in a lesson that is not about
+/// batches.
 fn last_batch(log: &Log) -> Option<String> {
     let mut newest = log
         .entries_backwards()

@@ -1,4 +1,4 @@
-//! The remote store of a tiered topic, as one more copy of each partition.
+//! The remote store of a tiered topic, shown like one more replica of each partition.
 
 use super::ReplicaLog;
 use crate::views::log::cleanup::SegmentState;
@@ -9,16 +9,17 @@ use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
 use partitura_format::{bytes_down, counted, grouped, time_exact};
 
-/// What only the store's row has.
+/// The data that the remote store's row has in addition to a replica's.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct StoreRow {
-    /// What is wrong with it, in a few words.
+    /// A short label for the store's fault, if it has one.
     pub(crate) symptom: Option<String>,
-    /// If all its segments are deleted: their offsets in words, and whether the log ends before them.
+    /// Set if all remote segments are deleted: a label with their offsets, and whether the local log ends before the
+    /// last of them.
     pub(crate) emptied: Option<(String, bool)>,
 }
 
-/// `reader` is the broker that would read from the store.
+/// Builds the row of a partition's remote segments. `reader` is the broker that would read from the store.
 pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> ReplicaLog {
     let store = world.remote_store();
     let strip = LogStrip::from_store(store.segments(id), describe);

@@ -1,4 +1,4 @@
-//! The effects of a migration: a place for each job, which should get exactly one.
+//! Draws the effects of a migration: a slot for each job, which should get exactly one effect.
 
 use super::Board;
 use super::model::{Column, Columns};
@@ -41,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
     sheet.layer("effects", shapes);
 }
 
-/// A line wherever the jobs of one side end, and those of the other begin.
+/// Draws a line at each cutover, where the jobs of one side end and those of the other begin.
 pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
     let mut shapes = Vec::new();
     for (place, x, column) in board.shown(columns) {
@@ -57,7 +57,7 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
     sheet.layer("cuts", shapes);
 }
 
-/// Adds the tiles of a job's effects, and returns their arrows, or the job's empty place.
+/// Adds the tiles of a job's effects. Returns their arrows, or the job's empty slot.
 fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &Column, slot: Rect) -> Vec<Shape> {
     let (x, mut shapes) = (slot.centre().x, Vec::new());
     let fault = if column.is_twice() {

@@ -14,20 +14,20 @@ use model::{Column, Columns};
 use partitura_draw::{Point, Rect, around};
 use partitura_engine::apps::application::MigrationSide;
 
-/// The columns move to the left by this many at a time.
+/// The number of columns by which the picture scrolls left at a time.
 const PAGE: u64 = 3;
-/// By side: the number of its row. No other row of the picture has it.
+/// The row numbers of the queue's side and of Kafka's side. No other row of the picture has these numbers.
 const ROWS: [u16; 2] = [8, 9];
 
-/// The places of the parts.
+/// The layout of the migration picture.
 struct Board {
-    /// By side: the queue and the log.
+    /// The bounds of the queue and of the log, indexed by side.
     lanes: [Rect; 2],
     effects: Rect,
     /// The left edge of the first column that is wholly in view.
     left: f64,
     pitch: f64,
-    /// The place in the list of that column. It is no whole number while the columns move.
+    /// The list index of the first column in view. It is fractional while the columns scroll.
     first: f64,
     count: usize,
     tile: (f64, f64),
@@ -54,10 +54,10 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, queue: &OtherSide) {
 
 impl Board {
     fn new(sheet: &mut Sheet, room: Rect, columns: &Columns) -> Self {
-        /// A movement of less than a few units is not eased.
+        /// Scales column indexes up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
         let count: usize = if sheet.is_narrow() { 17 } else { 19 };
-        // The bin and the producer take the room of some columns.
+        // The bin and the producer take the space of some columns.
         let (pitch, title) = (room.w / (count as f64 + 3.6), Row::title_height(sheet));
         let (left, width) = (room.x + 1.4 * pitch, pitch * count as f64);
         let height = (1.15 * pitch).min((room.h - 2.0 * title) / 9.0);
@@ -68,7 +68,7 @@ impl Board {
             3.3 * height,
         );
 
-        // The newest job is at the right end, unless that would push both readers out.
+        // The newest job is at the right end, unless that would push both readers out of view.
         let ahead = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
         let ahead = ahead
             .filter(|place| *place < columns.list.len())
@@ -88,12 +88,12 @@ impl Board {
         }
     }
 
-    /// The middle of the column in that index of the list. A column that is out of view gets the nearest end.
+    /// Returns the centre x of the column at `index` in the list. A column that is out of view gets the nearest end.
     fn x(&self, index: usize) -> f64 {
         self.left + ((index as f64 - self.first).clamp(0.0, self.count as f64 - 1.0) + 0.5) * self.pitch
     }
 
-    /// The columns in view, each with its index in the list and its middle.
+    /// Returns the columns in view, each with its index in the list and its centre x.
     fn shown<'c>(&'c self, columns: &'c Columns) -> impl Iterator<Item = (usize, f64, &'c Column)> {
         let is_shown = |index: usize| (-0.25..self.count as f64 - 0.75).contains(&(index as f64 - self.first));
         let all = columns
@@ -108,7 +108,7 @@ impl Board {
         around(Point::new(x, y), self.tile.0, self.tile.1)
     }
 
-    /// The edge of a side's lane that faces the effects, and the edge of the effects that faces it.
+    /// Returns the two y coordinates of the gap between a side's lane and the effects: the lane's edge first.
     fn gap(&self, side: MigrationSide) -> (f64, f64) {
         match side {
             MigrationSide::Queue => (self.lanes[0].bottom(), self.effects.y),

@@ -9,16 +9,16 @@ use partitura_engine::wire::WorkItem;
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort;
 
-/// The most waiting jobs that are taken from a queue, a consumer or a partition.
+/// The maximum number of waiting jobs taken from each queue, consumer or partition.
 const MAX_WAITING: usize = 32;
 
-/// One job, on both sides.
+/// One job of a migration, with its outcome in the queue and in Kafka.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Column {
     pub(super) message: MigratedMessage,
-    /// By side.
+    /// The job's outcome on each side, indexed by `MigrationSide`.
     pub(super) outcomes: [MigrationOutcome; 2],
-    /// The side whose processing counts now.
+    /// The side that is now responsible for the job, so that its processing has effects.
     pub(super) owner: MigrationSide,
     pub(super) is_lost: bool,
 }
@@ -40,7 +40,7 @@ impl Column {
 /// The last jobs that were processed, and the first ones that wait.
 pub(super) struct Columns {
     pub(super) list: Vec<Column>,
-    /// The number of jobs before them.
+    /// The number of jobs before the first one in `list`.
     pub(super) earlier: u64,
 }
 
@@ -66,7 +66,7 @@ impl Columns {
         }
     }
 
-    /// The place of the first job that waits for a side; after the last job if there is none.
+    /// Returns the index of the first job that `side` has yet to process, or the length of the list if there is none.
     pub(super) fn reader(&self, side: MigrationSide) -> usize {
         let waits = |column: &Column| column.outcome(side) == MigrationOutcome::Waiting;
         self.list.iter().position(waits).unwrap_or(self.list.len())

@@ -99,7 +99,8 @@ pub(super) fn draw(
     }
 }
 
-/// The queue begins at its reader, because all earlier jobs are in the bin. Adds the tile of the last one.
+/// Draws the queue from its reader onwards, because all earlier jobs are deleted. Adds the tile of the last deleted job
+/// to the bin.
 fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns, reader: usize) -> Vec<Shape> {
     let (lane, head) = (board.lanes[0], board.x(reader) - 0.56 * board.pitch);
     let width = (0.8 * lane.h).min(1.1 * board.pitch);

@@ -1,4 +1,4 @@
-//! The data of the view at one moment.
+//! The data of the view *Queue* at one moment.
 
 use super::metrics::{QueueMetricRow, rows, summary};
 use super::sharing::{ShareBand, bands};
@@ -10,7 +10,7 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_run::Run;
 use partitura_run::symptom::Symptoms;
 
-/// The content of the view.
+/// The content of the view *Queue* at one moment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct QueueScene {
     /// The plain work queue, if the run has one.
@@ -19,7 +19,7 @@ pub struct QueueScene {
     pub topic: TopicBand,
     /// The share groups.
     pub shares: Vec<ShareBand>,
-    /// The comparison of all three by their metrics.
+    /// The rows that compare the work queue, the topic and the share groups by their metrics.
     pub rows: Vec<QueueMetricRow>,
     /// A summary in a few sentences.
     pub summary: String,

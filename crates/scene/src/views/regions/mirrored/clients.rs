@@ -1,4 +1,5 @@
-//! The producer and the group of each region. In a failover they move through the aisle to the other one.
+//! Draws the producer and the group of each region. In a failover they move to the other region, through the gap
+//! between the columns.
 
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::link::last_batches;
@@ -45,7 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     }
 }
 
-/// The arrow that the clients have followed, from that region to the other. Its label is in the row that they have
+/// Draws the failover arrow from the region `from` to the other one. Its label is in the row that the clients have
 /// left.
 fn way(layout: &Layout, from: Region) -> Vec<Shape> {
     let end = |region| Point::new(layout.aisle.0, layout.title(region).y);

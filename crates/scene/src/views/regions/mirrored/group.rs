@@ -1,4 +1,5 @@
-//! What the group has processed in both logs: its offsets, their translation, and the repeats.
+//! Draws the group's progress in the source and the remote log: its offsets, their translation, and the records
+//! processed twice.
 
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
@@ -25,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
     sheet.layer(format!("group-{}", column.origin().name()), shapes);
 }
 
-/// A line across the lane, with a head on the side of the clients.
+/// Draws a group's position as a line across the lane, with a head on the side of the clients.
 fn pointer(lane: Rect, region: Region, x: f64, is_read: bool) -> [Shape; 2] {
     symbols::position_mark(
         x,
@@ -34,7 +35,7 @@ fn pointer(lane: Rect, region: Region, x: f64, is_read: bool) -> [Shape; 2] {
     )
 }
 
-/// A line along all that a region's group has processed.
+/// Draws a line along the offset ranges that each region's group has processed.
 fn processed(column: &Column) -> Vec<Shape> {
     let mut lines = PathData::default();
     for (log, lane) in column.logs() {
@@ -46,7 +47,7 @@ fn processed(column: &Column) -> Vec<Shape> {
     vec![Ink::Ok.stroke((0.07 * column.source_lane.h).max(3.0)).path(lines)]
 }
 
-/// The stretches that are processed twice, in both logs and across the gap.
+/// Shades the offset ranges that were processed in both regions, across both logs and the gap between them.
 fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Vec<Shape> {
     let (scale, origin, all) = (&column.scale, column.origin(), column.pair.repeats());
     let mut shapes = Vec::new();
@@ -104,7 +105,8 @@ pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
     }
 }
 
-/// The arrow points back, and the more so the more is repeated.
+/// Draws the arrow from the group's offset in the source to the translated offset. The further it points back, the more
+/// records are processed again.
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
     let ((from, to), target) = (arrow_ends(column)?, column.origin().other());
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];

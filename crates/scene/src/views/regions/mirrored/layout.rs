@@ -5,9 +5,10 @@ use crate::views::regions::symbols::{Client, client_size};
 use partitura_draw::{Point, Rect};
 use partitura_engine::trace::Region;
 
-/// In a lower picture, the names of the topics do not fit between their lanes and the edge of the region.
+/// The minimum height of the picture. Below it, the names of the topics do not fit between their lanes and the edge of
+/// the region.
 const MIN_HEIGHT: f64 = 270.0;
-/// A picture that is higher would only have more empty room.
+/// The maximum height of the picture. More would only add empty space.
 const MAX_HEIGHT: f64 = 580.0;
 /// The share of the width for the column of the topic that is shown, if there are two.
 const MAIN_SHARE: f64 = 0.6;
@@ -15,17 +16,18 @@ const MAIN_SHARE: f64 = 0.6;
 /// The rows of both regions, and the two columns.
 pub(super) struct Layout {
     pub(super) font: f64,
-    /// All of the picture.
+    /// The bounds of the whole picture.
     room: Rect,
     band_height: f64,
-    /// The margin inside a band.
+    /// The margin inside a region's band.
     pad: f64,
-    /// The middle of the aisle between the columns, and its width.
+    /// The centre x and the width of the gap between the two columns.
     pub(super) aisle: (f64, f64),
 }
 
 impl Layout {
-    /// `main` is the region whose records get the wider column; `None` while only east has records.
+    /// Lays out the picture. `main` is the region whose records get the wider column, or `None` while only east has
+    /// records.
     pub(super) fn new(sheet: &mut Sheet, main: Option<Region>) -> Self {
         sheet.grow_to(MIN_HEIGHT);
         let full_height = sheet.size.1.max(MIN_HEIGHT);
@@ -46,7 +48,8 @@ impl Layout {
         }
     }
 
-    /// The height at that share of a region's band, from its outer edge. The two bands mirror each other.
+    /// Returns the y at the fraction `share` of a region's band, measured from its outer edge. The two bands mirror
+    /// each other.
     pub(super) fn y(&self, region: Region, share: f64) -> f64 {
         match region {
             Region::East => self.room.y + share * self.band_height,
@@ -63,7 +66,7 @@ impl Layout {
         self.row(region, (self.room.x, self.room.right()), 0.0, 1.0)
     }
 
-    /// The left and the right edge of the column with the records that were written in that region.
+    /// Returns the left and the right edge of the column for the records that were produced in `origin`.
     pub(super) fn column(&self, origin: Region) -> (f64, f64) {
         let (x, width) = self.aisle;
         match origin {
@@ -77,28 +80,29 @@ impl Layout {
         self.row(region, self.column(origin), 0.5, 0.81)
     }
 
-    /// The middle of the row with the names of a region's topics.
+    /// The centre y of the row with the names of a region's topics.
     pub(super) fn name_y(&self, region: Region) -> f64 {
         self.y(region, 0.905)
     }
 
-    /// The middle of a row for captions in the gap, next to that region.
+    /// The centre y of the caption row in the gap between the regions, next to `region`.
     pub(super) fn gap_y(&self, region: Region) -> f64 {
         self.y(region, 1.0 + 0.85 * self.font / self.band_height)
     }
 
-    /// The middle of the gap between the regions.
+    /// The centre y of the gap between the regions.
     pub(super) fn middle_y(&self) -> f64 {
         self.room.centre().y
     }
 
-    /// Where the title of a region begins, in the row of its clients.
+    /// The point at which a region's title begins, in the row of its clients.
     pub(super) fn title(&self, region: Region) -> Point {
         Point::new(self.room.x + self.pad, self.y(region, 0.19))
     }
 
-    /// The card of a client. The group is always left of the producer. The aisle is between them, unless there is only
-    /// one column. A producer is as near to the end of its topic as that allows.
+    /// Returns the bounds of a client's card. The group is always left of the producer, and with two columns the gap
+    /// between the columns separates them. Within these rules, the producer is as close as possible to the end of its
+    /// topic.
     pub(super) fn client(&self, region: Region, kind: Client) -> Rect {
         let (width, height) = client_size(self.font, 0.25 * self.band_height);
         let (left, (right, end)) = (self.column(Region::East).1 - width, self.column(Region::West));

@@ -1,4 +1,4 @@
-//! MirrorMaker, and the channel from a log to its copy.
+//! Draws MirrorMaker, and the channel from a source log to its remote log.
 
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::{LogPair, RegionLog};
@@ -16,7 +16,7 @@ use partitura_format::time_down;
 use partitura_run::projections::traffic::RecordId;
 
 const NAME: &str = "MirrorMaker";
-/// The width of a channel for dots.
+/// The minimum width of a channel, which is its width when records are drawn as dots.
 const MIN_WIDTH: f64 = 26.0;
 /// An edge has dots for at most this many batches.
 const MAX_BATCHES: usize = 2_000;
@@ -29,13 +29,15 @@ pub(super) fn last_batches(log: &Log) -> impl Iterator<Item = (Micros, RecordId)
     })
 }
 
-/// Whether records can pass. After a region has started again, it has no leaders for a while.
+/// Whether MirrorMaker can replicate: it runs, and both partitions have a leader. After a region restarts, it has no
+/// leaders for a while.
 fn is_open(pair: &LogPair) -> bool {
     let is_led = |log: &RegionLog| !log.is_down && log.topic.leader_of(pair.partition).is_some_and(Replica::is_leader);
     pair.mirror_runs == Some(true) && is_led(&pair.source) && is_led(&pair.copy)
 }
 
-/// Returns the place of MirrorMaker on the channel; `None` if nothing copies this log.
+/// Draws the channel from a source log to its remote log. Returns the bounds for MirrorMaker's card, or `None` if no
+/// MirrorMaker replicates the log.
 pub(super) fn draw_channel(
     sheet: &mut Sheet,
     layout: &Layout,
@@ -56,7 +58,7 @@ pub(super) fn draw_channel(
         let to = inner_edge(column.copy_lane, origin.other(), x);
         let band = around(between(from, to, 0.5), width, from.distance(to));
         if column.scale.tiles().is_empty() {
-            // Dots are in front of all layers, so their way leaves out the card.
+            // Dots are drawn in front of all layers, so their route skips MirrorMaker's card.
             let courses = [
                 Course::Upright(from, outer_edge(mirror, origin, x)),
                 Course::Upright(inner_edge(mirror, origin, x), to),
@@ -65,7 +67,8 @@ pub(super) fn draw_channel(
             captions.avoid(band);
         }
         let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
-        // They would lie under the arrow of the translation and the repeats.
+        // No chevrons while offsets are shown: they would lie under the translation arrow and the ranges processed
+        // twice.
         shapes.extend((!column.shows_offsets).then(|| chevrons(from, to, width)));
         shapes
     } else {
@@ -85,7 +88,7 @@ pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
     describe(sheet, column, rect, is_open(pair));
 }
 
-/// The direction of an open channel.
+/// Draws two chevrons that show the direction of an open channel.
 fn chevrons(from: Point, to: Point, width: f64) -> Shape {
     let (mut lines, size) = (PathData::default(), (0.1 * from.distance(to)).min(0.4 * width));
     for share in [0.28, 0.8] {
@@ -94,7 +97,7 @@ fn chevrons(from: Point, to: Point, width: f64) -> Shape {
     Ink::Soft.stroke(2.5).path(lines)
 }
 
-/// Only the dashed sides. They end at the regions, which have captions there.
+/// Draws a closed channel as two dashed sides. They end at the edges of the regions, which have captions there.
 fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
     let mut lines = PathData::default();
     for side in [x - width / 2.0, x + width / 2.0] {

@@ -1,4 +1,4 @@
-//! The records of a log and of its copy, and the tail that the copy lacks.
+//! Draws the records of a source log and of its remote log, and the tail that is not replicated yet.
 
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::RegionLog;
@@ -15,9 +15,10 @@ use partitura_engine::trace::Region;
 use partitura_format::counted;
 use partitura_run::projections::traffic::RecordId;
 
-/// A tile that appears has travelled if its record has moved within this wall time. Others only come out of the bar.
+/// A new tile flies in if its record has moved within this much wall-clock time. Other tiles just emerge from the bar
+/// of older records.
 const RECENT_US: f64 = 400_000.0;
-/// MirrorMaker writes the records that have arrived within this time.
+/// The time allowed for MirrorMaker to write the records that it has fetched.
 const WRITING_US: Micros = 30_000;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
@@ -46,7 +47,8 @@ fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
     sheet.part(&part_name(log.region, topic), rect, words, Click::NOTHING);
 }
 
-/// The records that only the source has, and their empty places in the copy. They are a fault once the source is lost.
+/// Draws the records that only the source has, and their empty slots in the remote log. They are marked as a fault
+/// while the source region is down.
 fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
     let (pair, scale, origin) = (&column.pair, &column.scale, column.origin());
     let tail = pair.tail();
@@ -100,13 +102,13 @@ fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         if column.shows_offsets && repeats.iter().any(|stretch| stretch.contains(&offset)) {
             copy = copy.map(|copy| copy.looking(RecordLook::Again));
         }
-        // The name is with the tile that has come furthest.
+        // Only the tile that has travelled furthest shows the record's name.
         sheet.record(if copy.is_some() { tile.without_name() } else { tile });
         copy.into_iter().for_each(|copy| sheet.record(copy));
     }
 }
 
-/// The tile of a record in the copy, or on its way there.
+/// Returns the tile of a record in the remote log or in flight to it, or `None` if it is neither.
 fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) -> Option<Tile> {
     let pair = &column.pair;
     let latency_us = pair.source.topic.setup().systems.regions.latency_us;
@@ -125,7 +127,8 @@ fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) ->
     Some(tile.along(has_moved.then_some(from)))
 }
 
-/// Both regions count the records of a subject from 1. A record that a lesson names is one of east.
+/// Creates the tile of a record. Both regions number the records of a subject from 1, so only a record of east can be
+/// the one that a lesson names.
 fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_copy: bool, rect: Rect) -> Tile {
     let copy = 2 * origin as u16 + u16::from(is_copy);
     match origin {

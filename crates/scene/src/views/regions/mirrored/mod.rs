@@ -1,4 +1,5 @@
-//! Two clusters: each log above or below its copy, MirrorMaker between them, and the clients of each region.
+//! Draws two clusters: each source log above or below its remote topic, MirrorMaker between them, and the clients of
+//! each region.
 
 mod clients;
 mod group;
@@ -24,13 +25,13 @@ use scale::Scale;
 
 const REGIONS: [Region; 2] = [Region::East, Region::West];
 
-/// A log and its copy at their places.
+/// A source log and its remote log, with their lanes on screen.
 struct Column<'w> {
     pair: LogPair<'w>,
     scale: Scale,
     source_lane: Rect,
     copy_lane: Rect,
-    /// Whether the translated offset and the repeats are drawn.
+    /// Whether the translated offset and the records processed in both regions are drawn.
     shows_offsets: bool,
 }
 
@@ -53,12 +54,12 @@ impl<'w> Column<'w> {
         }
     }
 
-    /// The region in which its records were written.
+    /// The region in which the column's records were produced.
     fn origin(&self) -> Region {
         self.pair.source.region
     }
 
-    /// The source and the copy, each with its lane.
+    /// The source log and the remote log, each with its lane.
     fn logs(&self) -> [(&RegionLog<'w>, Rect); 2] {
         [(&self.pair.source, self.source_lane), (&self.pair.copy, self.copy_lane)]
     }
@@ -68,7 +69,8 @@ impl<'w> Column<'w> {
         (self.source_lane.x, self.source_lane.right())
     }
 
-    /// A metric of the topic. It may be larger than what the one partition in the picture shows.
+    /// Formats a count of records for the whole topic. With several partitions it says `in all`, because the picture
+    /// shows only one.
     fn count(&self, records: u64) -> String {
         match self.pair.source.topic.partition_count() {
             1 => grouped(records),
@@ -77,7 +79,7 @@ impl<'w> Column<'w> {
     }
 }
 
-/// The name of a part in a lesson. Those of west have its name in front.
+/// Returns the name by which a lesson refers to a part of a region. Parts in west get the prefix `west`.
 fn part_name(region: Region, name: &str) -> String {
     match region {
         Region::East => name.to_owned(),
@@ -113,7 +115,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     sheet.layer("captions", captions.shapes);
 }
 
-/// The ground of a region, with its machines and its name.
+/// Draws the background of a region, with its machines and its name.
 fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let (rect, name) = (layout.band(region), region.name());
     let is_down = sheet.run.world().region(region).is_some_and(is_down);
@@ -121,7 +123,7 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let (title, size) = (layout.title(region), 0.2 * rect.h);
     let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
     let (mut x, end) = (title.x, producer.min(consumer));
-    // The name comes first if there is no room for both.
+    // The name has priority if there is no space for both the name and the symbol.
     if end - x > 1.25 * size + 3.5 * layout.font {
         let centre = Point::new(x + size / 2.0, title.y);
         shapes.extend(symbols::machines(

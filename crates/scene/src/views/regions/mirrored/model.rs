@@ -1,4 +1,5 @@
-//! A log and its copy at one moment. All places are offsets of the source, so a record has one place in both logs.
+//! A source log and its remote log at one moment. All offsets are expressed as source offsets, so a record has the same
+//! position in both logs.
 
 use super::offsets::{place_in_source, stretches};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
@@ -9,44 +10,44 @@ use std::ops::Range;
 
 /// The search for the last fetch of MirrorMaker reads at most this many events.
 const MAX_EVENTS: usize = 20_000;
-/// The stretches that are shown of what a group has processed in one log.
+/// The maximum number of processed offset ranges shown for a group in one log.
 const MAX_STRETCHES: usize = 3;
 
-/// One partition of a region's topic, and its copy in the other region.
+/// One partition of a region's topic, and the same partition of its remote topic in the other region.
 pub(super) struct LogPair<'w> {
     pub(super) source: RegionLog<'w>,
     pub(super) copy: RegionLog<'w>,
     pub(super) partition: u16,
-    /// The metrics of all partitions.
+    /// The mirroring metrics of the whole topic, over all partitions.
     pub(super) metrics: Mirrored,
-    /// The records that MirrorMaker has fetched last, and how long ago they left the source.
+    /// The offsets that MirrorMaker fetched last, and how long ago those records left the source.
     pub(super) fetched: Option<(Range<Offset>, Micros)>,
-    /// Whether MirrorMaker runs in the region of the copy; `None` if that has none.
+    /// Whether MirrorMaker runs in the target region, or `None` if that region has no MirrorMaker.
     pub(super) mirror_runs: Option<bool>,
 }
 
-/// One of the two logs.
+/// The source log or the remote log of a mirrored partition, with the progress of its region's group.
 pub(super) struct RegionLog<'w> {
     pub(super) region: Region,
     pub(super) topic: Focus<'w>,
     pub(super) log: &'w Log,
     pub(super) is_down: bool,
-    /// The places that it has records for.
+    /// The range of records that the log has, as source offsets.
     pub(super) stored: Range<Offset>,
-    /// Where the region's group reads, or would continue.
+    /// The position at which the region's group reads or would continue, as a source offset.
     pub(super) group_at: Option<Offset>,
-    /// Whether a consumer of the region reads it.
+    /// Whether a consumer of the region reads the log.
     pub(super) is_read: bool,
-    /// What the region's group has processed, ascending.
+    /// The last ranges that the region's group has processed, as source offsets in ascending order.
     pub(super) processed: Vec<Range<Offset>>,
 }
 
-/// Whether no broker of the region has a process.
+/// Whether all brokers of the region are down.
 pub(super) fn is_down(world: &World) -> bool {
     !world.cluster_brokers().any(|broker| world.is_there(broker.into()))
 }
 
-/// Whether a consumer of the group has a process.
+/// Whether the process of at least one of the group's consumers is alive.
 pub(super) fn has_running_consumer(topic: Focus) -> bool {
     topic
         .own_apps()
@@ -54,11 +55,11 @@ pub(super) fn has_running_consumer(topic: Focus) -> bool {
 }
 
 impl<'w> LogPair<'w> {
-    /// The records that were written in that region. `None` until both topics exist.
+    /// Returns the source and remote logs for the records produced in `region`, or `None` until both topics exist.
     pub(super) fn from_world(east: &'w World, region: Region) -> Option<Self> {
         let target = east.region(region.other())?;
         let (source, copy) = (east.region(region)?.mirrored()?, target.mirror_copy()?);
-        // The partition that is most behind would change with each fetch. The first one with records stays.
+        // Show the first partition with records. The one with the most lag would change with each fetch.
         let logs = source.longest_logs().zip(copy.longest_logs());
         let logs = (0..).zip(logs.map(|(source, copy)| (source.log(), copy.log())));
         let (partition, (source_log, copy_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
@@ -74,10 +75,10 @@ impl<'w> LogPair<'w> {
         })
     }
 
-    /// The records that the copy does not have.
+    /// The source offsets that are not replicated to the remote log yet.
     pub(super) fn tail(&self) -> Range<Offset> {
         let end = self.source.stored.end;
-        // The marker of a transaction is never copied.
+        // MirrorMaker never copies transaction markers, so a trailing marker does not count.
         if self.metrics.not_copied == 0 {
             end..end
         } else {
@@ -85,7 +86,7 @@ impl<'w> LogPair<'w> {
         }
     }
 
-    /// The stretches that the group has processed in both regions.
+    /// The offset ranges that the group has processed in both regions.
     pub(super) fn repeats(&self) -> Vec<Range<Offset>> {
         let with_copy = |own: &Range<Offset>| {
             let (start, end) = (own.start, own.end);
@@ -98,8 +99,8 @@ impl<'w> LogPair<'w> {
             .collect()
     }
 
-    /// The group's offset in the source, and the place in the copy at which it would continue, or has continued. `None`
-    /// without a translated offset, and while both regions read.
+    /// Returns the group's offset in the source, and where it would continue or has continued in the remote log, both
+    /// as source offsets. Returns `None` without a translated offset, and while both regions read.
     pub(super) fn translation(&self) -> Option<(Offset, Offset)> {
         let own = self.copy.processed.last();
         let translated = match (self.copy.is_read, self.source.is_read) {
@@ -116,7 +117,7 @@ impl<'w> LogPair<'w> {
 }
 
 impl<'w> RegionLog<'w> {
-    /// `place` turns an offset of this log into one of the source.
+    /// Reads a log and the progress of its region's group. `place` maps an offset of this log to a source offset.
     fn new(
         region: Region,
         topic: Focus<'w>,
@@ -138,7 +139,7 @@ impl<'w> RegionLog<'w> {
             log,
             is_down: is_down(topic.world()),
             stored: places(&offsets),
-            // The coordinator of a lost region does not answer.
+            // A lost region's coordinator does not respond, so fall back to the end of the last processed range.
             group_at: at.or(latest.last().map(|stretch| stretch.end)).map(&place),
             is_read: position.is_some(),
             processed: latest.iter().map(places).collect(),
@@ -146,8 +147,8 @@ impl<'w> RegionLog<'w> {
     }
 }
 
-/// The records in the last answer to MirrorMaker, and its age. An answer for several partitions does not say how many
-/// records each has.
+/// Returns the offsets in the last fetch response to MirrorMaker, and the age of that response. Returns `None` unless
+/// it is for `partition` alone, because a response for several partitions has no count for each.
 fn last_fetch(world: &World, partition: PartitionId) -> Option<(Range<Offset>, Micros)> {
     let answer = |event: &Event| match event.fact {
         Fact::Sent(sent) if sent.to == NodeId::System(System::Link) && sent.records > 0 => Some((sent, event.at)),

@@ -1,22 +1,24 @@
-//! Finds records and stretches in a log, without reading all of it.
+//! Finds records and offset ranges in a log, without reading all of it.
 
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry, Record};
 use std::ops::Range;
 use tiny_sort::stable::sort;
 
-/// The offsets at which a log is probed for stretches.
+/// The number of evenly spaced offsets at which a log is probed for ranges.
 const PROBES: u64 = 64;
-/// The search for a record ends after this many batches that are late enough to have it.
+/// The maximum number of batches searched for a record. Only batches whose timestamps are late enough to contain it
+/// count.
 const MAX_BATCHES: usize = 2_048;
 
-/// The records from that offset on.
+/// Returns the records of `log` from the offset `from` on, each with its offset.
 pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Offset, &Record)> {
     let all = log.entries_from(from).flat_map(LogEntry::records);
     all.skip_while(move |(offset, _)| *offset < from)
 }
 
-/// The offset in the source of the record that the copy has at `offset`. A record keeps its timestamp in the copy.
+/// Finds the source offset of the record at `offset` in the remote log, or `None` if it is not found. The search relies
+/// on MirrorMaker keeping the record's timestamp.
 fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> {
     let entry = copy.entries_from(offset).next()?;
     let (place, wanted) = entry.record_at(offset)?;
@@ -28,8 +30,8 @@ fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> 
     found.map(|(offset, _)| offset)
 }
 
-/// The place in the source that an offset of the copy stands for: before the same record, or after the last one. It is
-/// the start of the source if that does not have the record any more.
+/// Maps a position in the remote log to one in the source: before the same record, or after the last replicated one.
+/// Returns the source's log start offset if the source no longer has the record.
 pub(super) fn place_in_source(source: &Log, copy: &Log, offset: Offset) -> Offset {
     let after_previous = || Some(offset_in_source(source, copy, offset.checked_sub(1)?)? + 1);
     let place = offset_in_source(source, copy, offset).or_else(after_previous);
@@ -38,8 +40,8 @@ pub(super) fn place_in_source(source: &Log, copy: &Log, offset: Offset) -> Offse
         .clamp(source.start(), source.end().max(source.start()))
 }
 
-/// The stretches of offsets that `has` accepts, ascending. A very short one is found only if it includes `near`, or the
-/// offset before that.
+/// Returns the ranges of offsets in `all` for which `has` is true, ascending. The offsets are sampled, so a very short
+/// range can be missed unless it includes `near` or the offset before it.
 pub(super) fn stretches(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) -> bool) -> Vec<Range<Offset>> {
     let even = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
     let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];

@@ -1,4 +1,4 @@
-//! Where an offset is in a lane. The last records are tiles, and all earlier ones are pressed into a bar.
+//! Maps offsets to x positions in a lane. The last records are tiles, and all earlier ones are compressed into a bar.
 
 use super::model::LogPair;
 use crate::drawing::Sheet;
@@ -6,24 +6,26 @@ use partitura_draw::{Point, Rect, around};
 use partitura_engine::base::Offset;
 use std::ops::Range;
 
-/// The eye follows at most this many records in a second of wall time. More are dots.
+/// The highest rate at which records are drawn as tiles, in records per second of wall-clock time. Faster records are
+/// dots.
 const MAX_PER_S: f64 = 8.0;
 const MAX_TILES: f64 = 14.0;
-/// A bar with this many records fills half of its room. So a young log is seen to grow.
+/// The number of records at which the bar fills half of its space, so that a young log visibly grows.
 const HALF_BAR: f64 = 25.0;
 
-/// The scale of a log and its copy.
+/// The mapping from offsets to x positions, shared by a source log and its remote log.
 pub(super) struct Scale {
     offsets: Range<Offset>,
     left: f64,
-    /// The records in the bar, and its length.
+    /// The number of records compressed into the bar, and the bar's length.
     bar: (f64, f64),
     /// The distance from one tile to the next.
     pitch: f64,
 }
 
 impl Scale {
-    /// Tiles distort the lengths. So with `keeps_lengths`, only the tail of a lost region has tiles.
+    /// Fits the scale to `lane`. Tiles distort the lengths of ranges, so with `keeps_lengths` only the unreplicated
+    /// tail of a lost region gets tiles.
     pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, lane: Rect, keeps_lengths: bool) -> Self {
         let (tile_share, max_tiles) = match (keeps_lengths, pair.source.is_down) {
             (false, _) => (0.62, MAX_TILES),
@@ -34,7 +36,7 @@ impl Scale {
         let pitch = (tile_share * room / MAX_TILES).min(0.7 * lane.h).max(13.0);
         let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MAX_PER_S;
         let wanted = (tile_share * room / pitch + 0.01).min(max_tiles).floor();
-        // In tenths, because a change of less than a few units is no movement.
+        // Counted in tenths, because easing ignores a change of less than a few units.
         let tenths = if is_slow { 10.0 * wanted } else { 0.0 };
         let tiles = (sheet.ease(1 + pair.source.region as u32, "tiles", tenths) / 10.0).min(room / pitch);
         let pressed = (offsets.end.saturating_sub(offsets.start) as f64 - tiles).max(0.0);
@@ -71,7 +73,7 @@ impl Scale {
         (!pressed.is_empty()).then(|| around(rect.centre(), rect.w, 0.62 * lane.h))
     }
 
-    /// The tile of an offset.
+    /// Returns the bounds of the tile for `offset`.
     pub(super) fn tile(&self, lane: Rect, offset: Offset) -> Rect {
         let centre = Point::new(self.x(offset) + self.pitch / 2.0, lane.centre().y);
         around(centre, 0.84 * self.pitch, (0.68 * lane.h).min(1.7 * self.pitch))

@@ -1,20 +1,21 @@
-//! The sites are the corners of a triangle, which grows with their distance. The waits are below it.
+//! The sites are the corners of a triangle, which grows with the latency between them. The bars for the write latencies
+//! are below it.
 
 use super::model::{MAX_SITES, Stretched};
 use crate::drawing::Sheet;
 use crate::views::regions::symbols::client_size;
 use partitura_draw::{Point, Rect, around, between};
 
-/// With this latency the triangle fills the picture.
+/// The latency between sites at which the triangle fills the picture.
 const FARTHEST_US: f64 = 80_000.0;
 
-/// The places of one moment.
+/// The layout of the stretched cluster at one moment.
 pub(super) struct Layout {
     pub(super) sites: [Rect; MAX_SITES],
-    /// The margin of the ground around a site.
+    /// The margin of the background around a site.
     pub(super) ground: f64,
     pub(super) producer: Rect,
-    /// The lower right corner of the room for the sites.
+    /// The lower right corner of the area for the sites.
     pub(super) corner: Point,
     pub(super) waits: Rect,
 }
@@ -48,14 +49,14 @@ impl Layout {
         }
     }
 
-    /// The ends of the link between two sites, on their grounds.
+    /// Returns the two ends of the link between two sites, at the edges of their backgrounds.
     pub(super) fn link(&self, from: usize, to: usize) -> (Point, Point) {
         let [from, to] = [from, to].map(|index| self.sites[index].inset(-0.7 * self.ground));
         (edge_towards(from, to.centre()), edge_towards(to, from.centre()))
     }
 }
 
-/// The producer is close to the leader: beside the lower site, or below an upper one.
+/// Returns the bounds of the producer, close to the leader: beside the lower site, or below an upper one.
 fn beside(sites: &[Rect; MAX_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
     let (low, own) = (sites[0], sites[leader]);
     let below = (own.bottom() + 0.6 * h).min(low.bottom() - h);
@@ -66,7 +67,7 @@ fn beside(sites: &[Rect; MAX_SITES], leader: usize, (w, h): (f64, f64), gap: f64
     }
 }
 
-/// Where the line from the centre of a rectangle to that point leaves it.
+/// Returns the point at which the line from the centre of `rect` to `point` leaves the rectangle.
 pub(super) fn edge_towards(rect: Rect, point: Point) -> Point {
     let centre = rect.centre();
     let share = (rect.w / (point.x - centre.x).abs()).min(rect.h / (point.y - centre.y).abs()) / 2.0;

@@ -46,7 +46,8 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     sheet.layer("links", shapes);
 }
 
-/// An arrow behind the last record on its way to a follower, and one behind the fetch that reports it to the leader.
+/// Draws the round trip to a follower: one arrow for the last record sent to it, and one for the fetch that confirms
+/// the record to the leader.
 fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize) -> Option<Vec<Shape>> {
     let leader = model.leader.filter(|leader| *leader != follower)?;
     let (own, led) = (&model.sites[follower], &model.sites[leader]);

@@ -1,4 +1,5 @@
-//! One cluster in several sites. A write travels from the leader to the far copies, and the news of that comes back.
+//! Draws one cluster that is stretched over several sites. A write travels from the leader to the distant replicas, and
+//! their next fetch confirms it.
 
 mod layout;
 mod links;
@@ -32,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     waits::draw(sheet, layout.waits, &model);
 }
 
-/// The producer, with the records that it has no acknowledgement for.
+/// Draws the producer with its unacknowledged records.
 fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let rect = layout.producer;
     let mut shapes = Vec::new();
@@ -75,7 +76,7 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     sheet.thing("producer".to_owned(), rect, words, Click::NOTHING).value = Some(unanswered);
 }
 
-/// A symbol for each controller, while one of them is down.
+/// Draws a tick or a cross for each controller, but only while at least one is down.
 fn draw_quorum(sheet: &mut Sheet, corner: Point) {
     let numbers = 1..=sheet.world.setup().controllers;
     let are_up: Vec<bool> = numbers

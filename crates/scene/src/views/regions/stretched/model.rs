@@ -1,4 +1,4 @@
-//! The copies of one partition, each in its site, and the waits of the last writes.
+//! The replicas of one partition, each in its site, and the latencies of the last writes.
 
 use crate::drawing::Sheet;
 use partitura_engine::base::{BrokerId, Micros, Offset};
@@ -7,33 +7,33 @@ use partitura_engine::observe::{Flight, FlightKind};
 use partitura_run::projections::round_trips::RoundTrips;
 use partitura_run::projections::traffic::{RecordId, Sample};
 
-/// The picture is a triangle.
+/// The maximum number of sites that are drawn, one for each corner of a triangle.
 pub(super) const MAX_SITES: usize = 3;
 
 /// One partition of a cluster with several racks.
 pub(super) struct Stretched<'w> {
     pub(super) partition: u16,
-    /// In the order of the assignment.
+    /// The sites of the partition's replicas, in the order of the assignment.
     pub(super) sites: Vec<Site<'w>>,
-    /// The place of the leader among the sites.
+    /// The index of the leader in `sites`.
     pub(super) leader: Option<usize>,
-    /// The records without an acknowledgement, the oldest first. Only the last ones are known.
+    /// The unacknowledged records, the oldest first. Only the most recently sent are known.
     pub(super) unanswered: Vec<Sample>,
     pub(super) round_trips: &'w RoundTrips,
     /// The latency of a link that is not impaired.
     near_us: Micros,
 }
 
-/// A rack, with the broker that has a copy of the partition.
+/// A rack, with the broker that has a replica of the partition.
 pub(super) struct Site<'w> {
     pub(super) rack: &'w str,
     pub(super) broker: BrokerId,
     pub(super) log: &'w Log,
     pub(super) is_down: bool,
     pub(super) is_in_sync: bool,
-    /// The share of its session that is left, while it is down and not fenced yet.
+    /// The fraction of the broker's session timeout that is left, while it is down and not fenced yet.
     pub(super) session_left: Option<f64>,
-    /// The records that are on their way from the leader, and the share of the way that is behind them.
+    /// The number of records in flight from the leader, and the fraction of the distance that they have covered.
     pub(super) incoming: Option<(u32, f64)>,
 }
 
@@ -52,6 +52,7 @@ impl<'w> Stretched<'w> {
         let id = world.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();
         if let Some(index) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
+            // Only the first `MAX_SITES` replicas are drawn, and the leader must be among them.
             brokers.swap(index, index.min(MAX_SITES - 1));
         }
         let mut flights = Vec::new();
@@ -91,19 +92,20 @@ impl<'w> Stretched<'w> {
         })
     }
 
-    /// How long a message takes between two sites.
+    /// The one-way latency between two sites.
     pub(super) fn latency_us(&self, one: usize, other: usize) -> Micros {
         match self
             .round_trips
             .added_delay_us(self.sites[one].broker, self.sites[other].broker)
         {
-            // The usual latency is below a millisecond. It would only make the distance hard to read.
+            // The base latency is left out if it is below a millisecond, because it would only make the number hard to
+            // read.
             added_us if added_us > self.near_us && self.near_us < 1_000 => added_us,
             added_us => added_us + self.near_us,
         }
     }
 
-    /// All pairs of sites, by their places.
+    /// All pairs of sites, as indexes in `sites`.
     pub(super) fn pairs(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         (0..self.sites.len()).flat_map(|other| (0..other).map(move |one| (one, other)))
     }
@@ -114,12 +116,13 @@ impl<'w> Stretched<'w> {
         all.max().unwrap_or(0)
     }
 
-    /// The end of the longest log.
+    /// The highest log end offset among the replicas.
     pub(super) fn end(&self) -> Offset {
         self.sites.iter().map(|site| site.log.end()).max().unwrap_or(0)
     }
 
-    /// The last acknowledged writes, and then the oldest one that still waits.
+    /// Returns the latencies of the last acknowledged writes, followed by the wait so far of the oldest unacknowledged
+    /// one.
     pub(super) fn waits(&self, now: Micros) -> Vec<Wait> {
         let over = self.round_trips.writes(self.partition).map(|write| Wait {
             id: write.id,

@@ -1,4 +1,4 @@
-//! Each site with its broker, and the last records of its copy.
+//! Draws each site with its broker, and the last records of its replica.
 
 use super::layout::Layout;
 use super::model::{Site, Stretched};
@@ -11,12 +11,12 @@ use partitura_engine::log::{Log, LogEntry};
 use partitura_run::projections::traffic::RecordId;
 use std::ops::Range;
 
-/// The records that a copy shows.
+/// The number of records shown for each replica.
 const TILES: u64 = 6;
-/// With more records in a second of wall time, the tiles do not travel.
+/// The highest rate at which tiles are animated, in records per second of wall-clock time.
 const MAX_PER_S: f64 = 8.0;
 
-/// The ground of each site. Sites that are close share one.
+/// Draws the background of each site. The backgrounds of sites that are close together merge.
 pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let rects = model.sites.iter().zip(layout.sites);
     let ground = |(_, rect): (&Site, Rect)| Ink::Cell.fill().rect(rect.inset(-layout.ground), 11.0 + layout.ground);
@@ -61,7 +61,8 @@ fn lane_of(site: Rect) -> Rect {
     Rect::new(site.x + pad, site.y + 0.42 * site.h, site.w - 2.0 * pad, 0.5 * site.h)
 }
 
-/// The machine, its name, and the crown of a leader. A session that runs out is a ring in place of the machine.
+/// Draws a site's header: a machine, the broker's name, and the crown of a leader. While the broker's session runs out,
+/// a countdown ring replaces the machine.
 fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shape> {
     let (y, size) = (rect.y + 0.22 * rect.h, 0.24 * rect.h);
     let centre = Point::new(lane_of(rect).x + 0.6 * size, y);
@@ -88,7 +89,7 @@ fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset
     within.map(|(offset, record)| (offset, (record.subject, record.sequence)))
 }
 
-/// The tiles of a copy, and those on their way to it. An offset has the same place in all copies that are up.
+/// Draws the records of a replica, and those in flight to it. An offset has the same slot in all replicas that are up.
 fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: usize) {
     let (site, lane) = (&model.sites[index], lane_of(layout.sites[index]));
     let end = if site.is_down { site.log.end() } else { model.end() };

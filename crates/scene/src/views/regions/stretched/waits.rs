@@ -1,4 +1,4 @@
-//! The wait of each of the last writes, as a length.
+//! Draws the latency of each of the last writes as a bar.
 
 use super::model::{Stretched, Wait};
 use crate::drawing::{Click, Sheet};
@@ -7,7 +7,7 @@ use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, text_at};
 use partitura_engine::base::Micros;
 use partitura_format::time_down;
 
-/// The bars have room for at least this wait. So a short one looks short.
+/// The minimum latency that a full-length bar stands for, so that a low latency looks short.
 const MIN_ROOM_US: Micros = 180_000;
 
 pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     sheet.thing("part-waits".to_owned(), room, words, Click::NOTHING).value = last;
 }
 
-/// The record, its wait, and a tick once that is over.
+/// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged.
 fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     let (y, size) = (row.centre().y, 0.84 * row.h);
     let tile = sheet.tile(wait.id, 0, around(Point::new(row.x + size / 2.0, y), 0.9 * size, size));

@@ -1,4 +1,4 @@
-//! The data of the view at one moment.
+//! The data of the *Retries* view at one moment.
 
 use super::cost::{Cost, costs, trials};
 use super::flow::{TopicColumn, columns};
@@ -19,7 +19,7 @@ pub struct RetriesScene {
     pub switches: Switches,
     /// Whether any attempt has failed so far.
     pub has_failed: bool,
-    /// From left to right.
+    /// The columns of the topics, from left to right.
     pub columns: Vec<TopicColumn>,
     /// The worst symptom, on the column of the main topic.
     pub mark: Option<SymptomMark>,
@@ -27,20 +27,21 @@ pub struct RetriesScene {
     pub stands: Vec<StandRow>,
     /// The last skipped records, the newest first.
     pub skipped: Vec<SkippedRow>,
-    /// The first ones.
+    /// The first records of the dead-letter topic.
     pub letters: Vec<LetterRow>,
-    /// Number of all dead letters.
+    /// The total number of dead letters.
     pub dead: u64,
-    /// The chosen record, and what the run knows about it.
+    /// The record that the user follows, with its history if the run has one.
     pub chosen: Option<(RecordName, Option<Followed>)>,
-    /// What the policy has cost so far.
+    /// The costs of the failure policy so far.
     pub costs: Vec<Cost>,
     /// The other policies that the run can be compared with.
     pub trials: Vec<Trial>,
 }
 
 impl RetriesScene {
-    /// `view` must be that of the shown group. `chosen` is the record that the user follows.
+    /// Builds the scene for the current moment. `view` must be the snapshot of the shown group. `chosen` is the record
+    /// that the user follows.
     pub fn from_run(
         run: &Run,
         view: &ClusterView,
