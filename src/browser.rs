@@ -1,4 +1,4 @@
-//! What the page uses of the browser's window.
+//! Wrappers around the browser APIs that the page uses.
 
 use gloo::file::{Blob, BlobContents, File, ObjectUrl};
 use gloo::net::http::{Request, Response};
@@ -17,7 +17,7 @@ use yew::{Callback, MouseEvent, NodeRef, TargetCast};
 /// The wall clock, in milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
     thread_local! {
-        // Kept, because a frame asks for the time after each slice of the run.
+        // Cached, because a frame reads the time after each slice of the run.
         static CLOCK: Option<web_sys::Performance> = window().performance();
     }
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
@@ -27,10 +27,10 @@ thread_local! {
     static ON_WAKE: RefCell<Callback<()>> = RefCell::default();
 }
 
-/// Asks for animation frames during the next 700 ms. A paused page gets none otherwise.
+/// Requests animation frames for the next 700 ms. A paused page gets none otherwise.
 ///
 /// Each change of the run or the page calls this. A canvas calls it when it has a new size, scene or theme, and from
-/// each frame of a movement that lasts longer.
+/// each frame of a longer animation.
 pub fn wake_frames() {
     ON_WAKE.with_borrow(Callback::clone).emit(());
 }
@@ -46,7 +46,7 @@ pub fn today() -> u32 {
     ((now.get_time() / 60_000.0 - now.get_timezone_offset()) / (24.0 * 60.0)) as u32
 }
 
-/// Storage of this browser. Without it, nothing is remembered.
+/// Returns the browser's `localStorage`, or `None` if it is unavailable. Nothing is persisted then.
 pub fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
@@ -73,12 +73,12 @@ pub fn is_phone() -> bool {
     window_size().0 < MIN_DESKTOP_WIDTH_PX
 }
 
-/// Whether the window is narrower than that, but has more than one column.
+/// Whether the window is narrower than `than_px` CSS pixels, but still has more than one column.
 pub fn is_narrower(than_px: f64) -> bool {
     (MIN_DESKTOP_WIDTH_PX..than_px).contains(&window_size().0)
 }
 
-/// Width and height, in CSS pixels.
+/// Returns the width and height of the viewport, in CSS pixels.
 pub fn window_size() -> (f64, f64) {
     let pixels = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or(0.0);
     (pixels(window().inner_width()), pixels(window().inner_height()))
@@ -87,7 +87,7 @@ pub fn window_size() -> (f64, f64) {
 /// Puts a text on the clipboard. Returns whether the browser allowed it.
 pub async fn copy_text(text: &str) -> bool {
     let clipboard = window().navigator().clipboard();
-    // Pages without https have none.
+    // Pages without HTTPS have no clipboard API.
     !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(text)).await.is_ok()
 }
 
@@ -109,7 +109,8 @@ pub fn transferred_text(transfer: &DataTransfer) -> Vec<u8> {
     TextEncoder::new().encode(&transfer.unchecked_ref::<TransferredText>().get_data("text"))
 }
 
-/// Grows the memory once, before many small things are made. Otherwise each 64 KB are a slow call of the browser.
+/// Grows the wasm memory once, ahead of many small allocations. Otherwise each 64 KB would cost a slow call to the
+/// browser.
 pub fn make_room(bytes: usize) {
     drop(std::hint::black_box(Vec::<u8>::with_capacity(bytes)));
 }
@@ -130,20 +131,21 @@ extern "C" {
     fn locate(path: &str) -> String;
     #[wasm_bindgen(js_namespace = partitura, js_name = takeClusterRequest)]
     fn take_request() -> Option<Vec<web_sys::File>>;
-    /// Whether [`take_cluster_request`] would return one.
+    /// Whether a request to open *Your cluster* is pending, which [`take_cluster_request`] would return.
     #[wasm_bindgen(js_namespace = partitura, js_name = hasClusterRequest)]
     pub fn has_cluster_request() -> bool;
-    /// The whole address of the start page, without a query and a fragment.
+    /// Returns the absolute URL of the start page, without a query or a fragment.
     #[wasm_bindgen(js_namespace = partitura)]
     pub fn home() -> String;
-    /// The single file and a page in development have none.
+    /// Whether the site has the static HTML articles. The single-file export and a development build have none.
     #[wasm_bindgen(js_namespace = partitura, js_name = hasArticles)]
     pub fn has_articles() -> bool;
     #[wasm_bindgen(js_namespace = partitura)]
     fn start(path: &str) -> Promise;
     #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = show)]
     fn show_panic(message: &str);
-    /// Says where a reload continues after a panic. An empty fragment keeps the address. `label` is the button's text.
+    /// Sets the URL fragment at which a reload continues after a panic. An empty fragment keeps the URL. `label` is the
+    /// text of the reload button.
     #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = setRecovery)]
     pub fn set_recovery(fragment: &str, label: &str);
 }
@@ -160,8 +162,8 @@ pub async fn start_program(path: &str) -> Result<JsValue, String> {
         .map_err(|thrown| thrown_message(&thrown))
 }
 
-/// The files that were dropped on the page for *Your cluster*, once. There are none after a click on its button on the
-/// start page. `None` if nothing was asked.
+/// Takes the pending request to open *Your cluster*, and returns the files that were dropped on the page. The list is
+/// empty after a click on the start page's button. `None` if there is no request.
 pub fn take_cluster_request() -> Option<Vec<File>> {
     take_request().map(|files| files.into_iter().map(File::from).collect())
 }
@@ -180,20 +182,21 @@ pub fn thrown_message(thrown: &JsValue) -> String {
     message.unwrap_or_else(|| "That did not work.".to_owned())
 }
 
-/// A file in a folder of the site, such as `scenarios/world-cup.toml`; `None` if it did not arrive.
+/// Fetches a file of the site, such as `scenarios/world-cup.toml`. `None` if the request fails.
 pub async fn file_bytes(path: &str) -> Option<Vec<u8>> {
     let response = Request::get(&locate(path)).send().await.ok().filter(Response::ok)?;
     response.binary().await.ok()
 }
 
-/// A file of the site as text; `None` if it did not arrive, or is no UTF-8.
+/// Fetches a file of the site as text. `None` if the request fails, or the file is not UTF-8.
 pub async fn file_text(path: &str) -> Option<String> {
     String::from_utf8(file_bytes(path).await?).ok()
 }
 
-/// Gives a file to the person, as a download. `media_type` is such as `text/csv`.
+/// Saves `content` as a download. `media_type` is a MIME type such as `text/csv`.
 pub fn save(name: &str, media_type: &str, content: impl BlobContents) {
-    /// The browser reads the content after the click, and does not say when it has finished.
+    /// How long the object URL stays valid. The browser reads the content after the click, and does not say when it has
+    /// finished.
     const KEEP_MS: u32 = 60_000;
     let address = ObjectUrl::from(Blob::new_with_options(content, Some(media_type)));
     if let Ok(link) = gloo::utils::document().create_element("a") {
@@ -204,7 +207,7 @@ pub fn save(name: &str, media_type: &str, content: impl BlobContents) {
     Timeout::new(KEEP_MS, move || drop(address)).forget();
 }
 
-/// The place below the clicked button, for a menu.
+/// Returns the viewport position below the clicked button, for a menu.
 pub fn under(event: &MouseEvent) -> (f64, f64) {
     let button = event.target_dyn_into::<Element>();
     let button = button.and_then(|element| element.closest("button").ok().flatten());
@@ -243,7 +246,8 @@ pub fn clear(context: &CanvasRenderingContext2d, size: (f64, f64), zoom: f64) ->
     resized.is_some()
 }
 
-/// Reads colours and fonts from `theme.css`, with a value for a page without styles.
+/// Returns a function that looks up a colour or font of `theme.css` by name. Its second argument is the fallback for a
+/// page without styles.
 pub fn theme_values() -> impl Fn(&str, &str) -> String {
     let root = gloo::utils::document().document_element();
     let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());

@@ -1,11 +1,10 @@
-//! The page: what a person sees and touches. The run is in `partitura-run`, and the layout of its pictures in
-//! `partitura-scene`.
+//! The web UI. The run is in `partitura-run`, and the layout of its pictures in `partitura-scene`.
 //!
 //! The programs in `src/bin` start its parts. The linker gives each of them only what it uses.
 
-// Only the entries at the end are for others, so `pub` means: for the other modules.
+// Only the re-exports at the end are public API, so `pub` elsewhere means visible to the other modules.
 #![allow(unreachable_pub)]
-// Most of it runs only in a browser. The lints for wasm find what is unused.
+// Most of the crate runs only in a browser. The lints for wasm find unused code.
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 
 mod app;

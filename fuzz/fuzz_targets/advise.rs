@@ -1,4 +1,4 @@
-//! Reads one or two texts, and works out all answers that need no run.
+//! Fuzzes the advisor: parses one or two pasted texts, and computes every result that needs no simulation.
 
 #![no_main]
 
@@ -7,7 +7,7 @@ use partitura_advisor::question::{Experiment, Question};
 use partitura_advisor::proof::{Verdict};
 use partitura_advisor::{Session, compose_file};
 
-/// A form feed parts the two texts. No sample has one, so each sample is a valid input.
+/// A form feed separates the two texts. No sample contains one, so each sample is a valid input.
 const SEPARATOR: u8 = 0x0c;
 
 fuzz_target!(|input: &[u8]| {

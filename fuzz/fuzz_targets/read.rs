@@ -1,4 +1,5 @@
-//! Reads one or two texts, merges them, and checks the promises of the model after each step.
+//! Fuzzes the advisor's parser: parses one or two pasted texts, merges them, and checks the model's invariants after
+//! each step.
 
 #![no_main]
 
@@ -9,7 +10,7 @@ use libfuzzer_sys::fuzz_target;
 use partitura_advisor::cluster::Cluster;
 use partitura_advisor::read::read;
 
-/// A form feed parts the two texts. No sample has one, so each sample is a valid input.
+/// A form feed separates the two texts. No sample contains one, so each sample is a valid input.
 const SEPARATOR: u8 = 0x0c;
 
 fuzz_target!(|input: &[u8]| {

@@ -8,8 +8,9 @@ use yew::prelude::*;
 /// How often the address bar follows a run that is played.
 const WRITTEN_EVERY_MS: u32 = 1_500;
 
-/// Draws nothing. The address bar follows each action at once, and a run that is played or dragged now and then:
-/// browsers refuse many changes in a short time. It stays as it is until the person does something.
+/// Keeps the URL in sync with the run, and draws nothing. The URL is updated at once after an action, but throttled
+/// while the run plays or is dragged, because browsers refuse frequent changes. It is left alone until the user does
+/// something.
 #[partitura_component::component]
 pub(super) fn AddressBar() -> Html {
     let context = use_run(Pace::Controls);

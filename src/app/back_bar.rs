@@ -5,7 +5,7 @@ use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
-/// Names the open view, and leads back. Nothing if there is no way back.
+/// Shows the name of the open view and a back button. Renders nothing if there is no view to go back to.
 #[partitura_component::component]
 pub(super) fn BackBar() -> Html {
     let context = use_run(Pace::Still);

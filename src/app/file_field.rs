@@ -1,4 +1,4 @@
-//! The hidden field behind *Open a file*.
+//! The hidden file input that *Open a file* triggers.
 
 use crate::context::{Pace, files, use_run};
 use yew::prelude::*;

@@ -1,9 +1,9 @@
-//! The frame loop: advances the run, and reports a few times a second what else is due.
+//! The frame loop: advances the run, and a few times a second signals which part of the page is due for a redraw.
 //!
-//! Yew has no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
+//! Yew takes no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
 //!
-//! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. What the run does in its
-//! spare time continues on a timer, which draws nothing.
+//! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. The run's background work
+//! continues on a timer, which draws nothing.
 
 use crate::browser::{now_ms, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
@@ -28,18 +28,18 @@ const BUDGET_MS: f64 = 6.0;
 const SEEKING_BUDGET_MS: f64 = 90.0;
 /// How long frames continue after a change, so that a picture can move to its new layout.
 const AWAKE_MS: f64 = 700.0;
-/// The pause between two slices of spare work.
+/// The pause between two slices of background work.
 const SPARE_PAUSE_MS: u32 = 8;
-/// How often frame times are summed up.
+/// How often the frame time and the keyframe metrics are published.
 const SUMMED_EVERY_MS: f64 = 1_000.0;
 
-/// What the frame loop writes to.
+/// The elements that the frame loop updates directly, without Yew.
 struct Targets {
     clock: Rc<ClockNodes>,
     playhead: Rc<Playhead>,
 }
 
-/// The loop ends when this is dropped.
+/// The handle of the frame loop, which ends when this is dropped.
 pub(super) struct Frames {
     state: Rc<State>,
 }
@@ -49,7 +49,8 @@ struct State {
     targets: Targets,
     next_frame: RefCell<Option<AnimationFrame>>,
     next_spare_work: RefCell<Option<Timeout>>,
-    /// On the wall clock. `None` after a wake: the time counts from the next frame, which a hidden tab gets late.
+    /// The wall-clock time at which the loop goes to sleep. `None` right after a wake-up: the time counts from the next
+    /// frame, which a hidden tab gets late.
     awake_until_ms: Cell<Option<f64>>,
     drawn: RefCell<Drawn>,
     times: Rc<RefCell<FrameTimes>>,
@@ -60,7 +61,7 @@ struct State {
 struct Drawn {
     turns: Turns,
     summed_ms: f64,
-    /// The moment on the clock.
+    /// The virtual time that the clock shows.
     now: Option<Micros>,
     clock: Option<web_sys::Node>,
 }
@@ -119,7 +120,7 @@ fn ask_for_frame(state: &Rc<State>) {
     state.next_spare_work.take();
 }
 
-/// Plans the next slice of spare work, if there is any.
+/// Schedules the next slice of background work, if there is any.
 fn sleep(state: &Rc<State>) {
     let playback = &state.context.read().playback;
     publish_keyframes(playback);
@@ -190,7 +191,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
 }
 
 fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {
-    // The clock comes and goes with the lab and with slides, also while the run stands still.
+    // The clock element is added and removed with the lab and with slides, even while the run is paused.
     let node = nodes.moment.get();
     if (is_due && drawn.now != Some(now)) || drawn.clock != node {
         (drawn.now, drawn.clock) = (Some(now), node);
@@ -204,7 +205,8 @@ fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn)
     }
 }
 
-/// The memory is reported only when the scouts have ended, so that their work changes nothing on the page.
+/// Publishes whether scouts are running, and the memory of the keyframes. The memory is published only after the scouts
+/// have ended, so that their work changes nothing on the page.
 fn publish_keyframes(playback: &Playback) {
     let is_scouting = playback.has_spare_work();
     publish("data-scouting", is_scouting);

@@ -1,5 +1,5 @@
-//! The top of the page. A lesson shows its question, the views and the way to the lab; the lab adds the controls of
-//! time.
+//! The header of the page. A lesson shows its question, the views and a button for the lab. The lab adds the playback
+//! controls.
 
 use crate::browser::under;
 use crate::components::button::button;
@@ -117,7 +117,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         .on(open_menu(context, MenuOf::More))
         .icon(Icon::More);
     if address::is_live() || page.is_interview() {
-        // The others need a run that can be played again, and a candidate needs none of them.
+        // The other buttons need a run that can be replayed, and an interview candidate needs none of them.
         html! { <>{ theme }{ legend }</> }
     } else if is_lab {
         html! { <>{ compare(context, page.playback.is_comparing()) }{ share }{ theme }{ legend }{ more }</> }
@@ -156,7 +156,7 @@ fn try_it(context: &RunContext) -> Html {
         .text("Try it yourself")
 }
 
-/// Opens *Share*. The editor first checks its draft, and hands out that.
+/// Opens the *Share* dialog. In the editor, first validates the draft and then shares it.
 fn hand_out(context: &RunContext) {
     if context.read().layout.is_editing {
         editor::hand_out(context);

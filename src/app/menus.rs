@@ -1,4 +1,4 @@
-//! The menus of things in the picture, of the lessons, and *More*.
+//! The context menus of the picture, the menu of lessons, and the *More* menu.
 
 use super::more;
 use crate::components::menu::MenuPart;
@@ -14,7 +14,7 @@ use partitura_scene::panel::result::{self, Trial};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The open menu. One that is about the run follows it while it plays.
+/// Renders the open menu. A context menu of the picture updates while the run plays.
 #[partitura_component::component]
 pub(super) fn Menus() -> Html {
     let open = use_run(Pace::Still).read().layout.menu;
@@ -22,7 +22,7 @@ pub(super) fn Menus() -> Html {
     let context = use_run(if moves { Pace::Picture(Side::Left) } else { Pace::Still });
     let menu = open.and_then(|(of, at)| Some((entries(&context, of)?, at)));
     let on_close = context.on_change(|page, ()| page.layout.menu = None);
-    // The thing may be gone.
+    // The target of the menu may no longer exist.
     use_effect_with(open.is_some() && menu.is_none(), {
         let on_close = on_close.clone();
         move |is_gone| {
@@ -89,7 +89,7 @@ fn choose(context: &RunContext, action: MenuAction) {
     let (_, at) = context.change(|page| page.layout.menu.take()).unzip();
     match action {
         MenuAction::More(submenu) => {
-            // After the first menu is closed, and the focus is back.
+            // Open the submenu only after the first menu has closed and the focus has returned.
             let open = context.on_change(move |page, at| page.layout.menu = Some((MenuOf::Submenu(submenu), at)));
             Timeout::new(0, move || open.emit(at.unwrap_or_default())).forget();
         }

@@ -1,4 +1,4 @@
-//! The root of the page: it provides the run, starts the frame loop, and puts the parts in their places.
+//! The root of the page: it provides the run, starts the frame loop, and renders the top-level components.
 
 mod address_bar;
 mod back_bar;
@@ -50,7 +50,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::YewduxRoot;
 
-/// About the memory that a busy lesson needs.
+/// The approximate memory that a busy lesson needs.
 const LESSON_BYTES: usize = 32_000_000;
 
 /// Replaces the loading page by the app.
@@ -59,7 +59,7 @@ pub fn mount() {
     Theme::stored().apply();
     make_room(LESSON_BYTES);
     spawn_local(async {
-        // The start page works meanwhile, so the address may need another lesson when the first one has arrived.
+        // The start page stays usable meanwhile, so the URL may name another lesson by the time the first has loaded.
         while !address::has_lesson(address::scenario()) {
             if !address::load_lesson(address::scenario()).await {
                 // There is nothing to show yet, so `static/boot.js` reports it.
@@ -95,7 +95,7 @@ fn App() -> Html {
     use_editor();
     use_recovery();
     let layout = &context.read().layout;
-    // `static/boot.js` tells the styles the same until the app is loaded.
+    // `static/boot.js` sets the same attribute for the styles until the app is loaded.
     use_effect_with(layout.is_at_start, |is_at_start| {
         let place = if *is_at_start { "start" } else { "run" };
         let _ = gloo::utils::document_element().set_attribute("data-place", place);

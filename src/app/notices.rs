@@ -10,7 +10,8 @@ use yewdux::use_store;
 /// How long a toast stays.
 const TOAST_MS: u32 = 4_000;
 
-/// A line at the bottom of the page. Its place is always there, so that screen readers announce the text.
+/// A short message at the bottom of the page. Its live region is always in the DOM, so that screen readers announce the
+/// text.
 #[partitura_component::component]
 pub(super) fn Toast() -> Html {
     let (notices, dispatch) = use_store::<Notices>();
@@ -25,7 +26,7 @@ pub(super) fn Toast() -> Html {
     }
 }
 
-/// Problems, which stay until they are closed.
+/// A banner that lists problems until the user closes it.
 #[partitura_component::component]
 pub(super) fn Banner() -> Html {
     let (notices, dispatch) = use_store::<Notices>();

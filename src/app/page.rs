@@ -1,4 +1,4 @@
-//! Where everything is on the page of a run.
+//! The layout of the page of a run.
 
 use super::back_bar::BackBar;
 use super::header::Header;
@@ -66,7 +66,7 @@ pub(super) fn Page() -> Html {
                 </nav>
                 <Header />
                 if !layout.view.is_of_the_run() { <BackBar /> }
-                // It is always there, so that it keeps the person's own keys while another view is open.
+                // Always mounted, so that it keeps the user's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
                     if is_challenge {
@@ -85,7 +85,8 @@ pub(super) fn Page() -> Html {
     }
 }
 
-/// A thing that leads to another view disappears with its own view. The keyboard focus then moves to the new one.
+/// Moves the keyboard focus to the new view when `view` changes, because the element that opened it disappears with the
+/// old view.
 #[hook]
 fn use_focus_in_view(view: ViewId) {
     let before = use_mut_ref(|| view);
@@ -120,10 +121,10 @@ fn Stage() -> Html {
     }
 }
 
-/// While the run runs ahead: its progress, and a button to stop it.
+/// Shows the progress of a seek, and a button to stop it.
 #[partitura_component::component]
 fn Seeking() -> Html {
-    /// A shorter way takes only a few frames.
+    /// A seek over less virtual time than this takes only a few frames, and shows no progress bar.
     const SHORT_US: Micros = 500_000;
     let context = use_run(Pace::Progress);
     let (playback, on_intent) = (&context.read().playback, context.on_intent());

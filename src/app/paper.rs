@@ -1,4 +1,4 @@
-//! The parts that only paper has.
+//! The parts of the page that appear only in print.
 
 use crate::browser::announce;
 use crate::compare::ComparisonTable;
@@ -15,14 +15,14 @@ use yewdux::use_dispatch;
 
 /// Opens the browser's print dialog.
 pub(super) fn print() {
-    // The paper cannot be drawn from within a callback of Yew.
+    // The print layout cannot be rendered from within a Yew callback.
     spawn_local(async {
         announce("beforeprint");
         _ = gloo::utils::window().print();
     });
 }
 
-/// Draws all that is due. Left to itself, Yew puts off the rest of a slow update, and the browser prints without it.
+/// Flushes all pending Yew renders. Otherwise Yew defers the rest of a slow update, and the browser prints without it.
 fn draw_now() {
     // The first poll does the work.
     _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));

@@ -1,4 +1,4 @@
-//! The five buttons above the picture of the free mode, and what the last one has changed.
+//! The five preset buttons above the picture in free mode, and a line on what the last clicked preset changed.
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};

@@ -5,7 +5,7 @@ use crate::context::{Pace, PageState, use_run};
 use partitura_run::link::Link;
 use yew::prelude::*;
 
-/// Updates that place after each intent.
+/// Updates the link at which a reload continues after a panic. Runs after each intent.
 #[hook]
 pub(super) fn use_recovery() {
     let context = use_run(Pace::Still);
@@ -25,8 +25,8 @@ pub(super) fn use_recovery() {
     });
 }
 
-/// The link to the start of the open step, or else to the start of the run with all changes of the person. `None` if
-/// the address is enough: the editor saves its draft itself, and a live run is on its server.
+/// Returns the link to the start of the open step, or else to the start of the run with all of the user's changes.
+/// `None` if the current URL is enough: the editor saves its draft itself, and a live run is on its server.
 fn link(page: &PageState) -> Option<Link> {
     let (playback, layout) = (&page.playback, &page.layout);
     if layout.is_at_start || layout.is_editing || playback.run().is_live() {

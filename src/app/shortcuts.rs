@@ -19,35 +19,36 @@ enum Key {
     TogglePlay,
     Step,
     StepBack,
-    /// Five seconds forward, or back.
+    /// Skips five seconds: forward if `true`, else back.
     Skip(bool),
     Revert(UndoDirection),
     Next,
     Back,
     Faster,
     Slower,
-    /// The answer with that number, from 1.
+    /// Chooses the answer with this number, from 1.
     Choice(usize),
     Help,
     Search,
     Present,
     /// Moves the keyboard focus into the picture.
     Picture,
-    /// The next view of the header: the nearer one, or the farther one.
+    /// Opens the next view of the header if `true`, else the previous one.
     View(bool),
 }
 
-/// The shortcuts work until this is dropped.
+/// The keyboard listeners. The shortcuts work until this is dropped.
 pub(super) struct Keyboard {
     _listeners: [EventListener; 3],
 }
 
-/// How the focus came to where it is.
+/// How the focused element got the focus: by pointer or by keyboard.
 #[derive(Default)]
 struct FocusOrigin {
-    /// By a click. After a click on a button, Space pauses the run; after Tab, it presses the button.
+    /// Whether the focus came from a click. After a click on a button, Space pauses the run; after Tab, it presses the
+    /// button.
     is_clicked: Cell<bool>,
-    /// By a click in a picture, or in the menu of one of its parts.
+    /// Whether the focus came from a click in a picture, or in the menu of one of its parts.
     is_picture_clicked: Cell<bool>,
 }
 
@@ -75,10 +76,10 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
     }
 }
 
-/// Sees each key twice: before the focused element (`is_first`), and after it.
+/// Handles a key press. Runs twice for each: in the capture phase (`is_first`), and in the bubble phase.
 ///
-/// A picture moves its focus with the arrows, but only for a person who has come to it by keyboard. After a click, all
-/// shortcuts come first. Shift with an arrow always does.
+/// A picture moves its focus with the arrow keys, but only if the user reached it by keyboard. After a click, all
+/// shortcuts take precedence. Shift with an arrow key always does.
 fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_first: bool) {
     let is_in_menu = is_within(event, ".menu");
     if event.key() == "Tab" {
@@ -163,7 +164,8 @@ fn focus_picture() {
     }
 }
 
-/// A focused button is pressed when Space is released, whatever was prevented before.
+/// Blurs a focused button. Otherwise releasing Space would press it, even though the default of `keydown` was
+/// prevented.
 fn leave_button() {
     let focused = gloo::utils::document().active_element();
     if let Some(button) = focused.and_then(|element| element.dyn_into::<HtmlButtonElement>().ok()) {
@@ -202,13 +204,13 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
     let taken = match key {
         // A remote control works while the field for a guess has the focus.
         Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
-        // The slider of the timeline keeps its keys only for a person who has come to it by keyboard.
+        // The timeline's slider keeps its keys only if the user reached it by keyboard.
         _ if within(".scrubber") => !is_clicked && matches!(key, Key::Next | Key::Back | Key::Faster | Key::Slower),
-        // Only a text has an undo of its own, and a use for Shift with an arrow.
+        // Only a text field has its own undo, and a use for Shift with an arrow key.
         Key::Revert(_) | Key::Skip(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
-        // These keys scroll there.
+        // These keys scroll the panel and the lesson text.
         Key::Faster | Key::Slower => within(".panel-body, .lesson-body"),
         _ => false,
     };

@@ -11,10 +11,10 @@ use partitura_scene::lesson::live;
 use std::rc::Rc;
 use yew::html;
 
-/// Search engines show about this many letters of a description.
+/// Search engines show about this many characters of a description.
 const DESCRIPTION: usize = 160;
 
-/// An empty id gives the contents.
+/// Renders the handbook chapter `id` as an article. An empty id gives the table of contents.
 pub(super) fn article(id: &str) -> Result<Article, String> {
     let (files, address) = (
         Rc::new(block_on(files::load(id.to_owned()))?),
@@ -25,7 +25,7 @@ pub(super) fn article(id: &str) -> Result<Article, String> {
         .sections
         .iter()
         .find_map(|section| section.text.lines().next());
-    // The search needs the app. Its place is kept.
+    // The search needs the app, so a placeholder reserves its space.
     let search = html! { <span class="ghost"></span> };
     Ok(Article {
         fragment: address.to_string(),

@@ -1,5 +1,5 @@
-//! Writes each lesson and each chapter as a page of plain HTML, from the parts that the app draws them with. It runs in
-//! the build. `docs/reference/site.md` describes the result.
+//! Renders each lesson and each chapter as a static HTML page (an *article*) at build time, with the app's own
+//! components. `docs/reference/site.md` describes the result.
 
 mod chapter;
 mod lesson;
@@ -18,19 +18,19 @@ use template::Template;
 use yew::html::ChildrenProps;
 use yew::{Html, LocalServerRenderer};
 
-/// What a page has of its own.
+/// The content and metadata of one static page.
 struct Article {
-    /// What the app opens in its place, with the `#`.
+    /// The URL fragment, including the `#`, that opens the same content in the app.
     fragment: String,
     title: String,
     description: String,
-    /// The id of the lesson whose picture a chat shows.
+    /// The id of the lesson whose picture is the page's link preview.
     preview: String,
     html: String,
 }
 
-/// Adds the articles, their previews and the sitemap to the built site in that folder, and lets its start page lead to
-/// them. `address` is where the site will be. Without it, the sitemap and the previews have relative addresses.
+/// Adds the articles, their previews and the sitemap to the built site in the folder `site`, and links its start page
+/// to them. `address` is the public URL of the site. Without it, the sitemap and the previews have relative URLs.
 ///
 /// # Errors
 /// A sentence that names the lesson or the file.

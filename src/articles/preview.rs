@@ -1,14 +1,15 @@
-//! The picture that a chat shows for a link. Chats read no SVG.
+//! The preview image that a chat app shows for a link. It is a PNG, because chat apps do not display SVG.
 
 use partitura_draw::{Still, Theme, svg_file};
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 
-/// With a caption and the scale, this gives the usual 1200 × 630 pixels.
+/// The width and height of the picture in a preview. With the caption and `SCALE`, this gives the usual 1200 × 630
+/// pixels.
 pub(super) const ROOM: (f64, f64) = (800.0, 384.0);
 const SCALE: f32 = 1.5;
 
-/// The preview's place on the site, for the lesson with that id.
+/// Returns the path on the site of the preview image of the lesson `id`.
 pub(super) fn path(id: &str) -> String {
     format!("lessons/{id}/preview.png")
 }
@@ -28,7 +29,7 @@ pub(super) fn png(picture: Still) -> Result<Vec<u8>, String> {
     pixels.encode_png().map_err(|error| error.to_string())
 }
 
-/// The computer of the build may have no fonts.
+/// Loads the bundled fonts, because the build machine may have none.
 fn fonts() -> fontdb::Database {
     let mut fonts = fontdb::Database::new();
     for font in [

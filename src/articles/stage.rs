@@ -12,10 +12,11 @@ use partitura_scene::lesson::still::StepPictures;
 use partitura_scene::shown::ShownRun;
 use yew::{Callback, Html, classes, html};
 
-/// The app's room for a picture in windows of 1440 × 900 and 390 × 844, in CSS pixels. Other windows scale it.
+/// The space that the app has for a picture in windows of 1440 × 900 (`DESK`) and 390 × 844 (`PHONE`), in CSS pixels.
+/// Other windows scale the picture.
 const DESK: (f64, f64) = (1051.0, 755.0);
 const PHONE: (f64, f64) = (390.0, 356.0);
-/// What other parts take of that room. The last two do so only on a phone.
+/// The space that other parts take from the picture, in CSS pixels. The answers and the metric do so only on a phone.
 const PANEL_WIDTH: f64 = 300.0;
 const TOPICS_HEIGHT: f64 = 54.0;
 const ANSWERS_HEIGHT: f64 = 93.0;
@@ -59,7 +60,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     })
 }
 
-/// A picture that is larger than its room scrolls, as in the app.
+/// Renders `picture` as inline SVG. A picture that is larger than `room` scrolls, as in the app.
 fn svg(class: &'static str, picture: &Still, room: (f64, f64)) -> Html {
     let (width, height) = picture.size;
     let view_box = format!("0 0 {} {}", px(width), px(height));

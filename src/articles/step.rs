@@ -1,4 +1,5 @@
-//! A step of a lesson in its article. A guess is a ticked box, and `static/css/article.css` then shows the reply to it.
+//! Renders a step of a lesson in its article. A guess is a checkbox, and `static/css/article.css` shows the reply once
+//! it is ticked.
 
 use super::stage::stage;
 use crate::lesson::text::{self, asked, number_field, position, prose, told};
@@ -11,7 +12,8 @@ use partitura_scene::lesson::order::next_after;
 use partitura_scene::lesson::still::StepPictures;
 use yew::{Html, html};
 
-/// The step that was opened last. Its clip is played if it waits for a guess.
+/// Renders `step`, which must be the open step of `pictures`. If it asks for a guess, its clip is played, and the
+/// pictures before and after are both rendered.
 pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, String> {
     let lesson = pictures.playback().run().scenario().clone();
     let Some(ask) = &step.ask else {
@@ -43,7 +45,7 @@ pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, S
     Ok(section(playback, html! { <>{ before }{ stage(pictures)? }</> }, text))
 }
 
-/// The last screen, which must be open.
+/// Renders the lesson's summary, which must be the open screen of `pictures`.
 pub(super) fn summary(pictures: &StepPictures) -> Result<Html, String> {
     let playback = pictures.playback();
     Ok(section(
@@ -53,7 +55,7 @@ pub(super) fn summary(pictures: &StepPictures) -> Result<Html, String> {
     ))
 }
 
-/// The section has the classes of the app's page, so that nothing moves when the app takes its place.
+/// Wraps a step in a section with the CSS classes of the app's page, so that nothing moves when the app replaces it.
 fn section(playback: &Playback, stages: Html, text: Html) -> Html {
     let number = playback.step_number() + 1 + usize::from(playback.is_at_summary());
     html! {
@@ -76,7 +78,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
     }
 }
 
-/// No radio button, because an arrow key would choose one on the way to the next.
+/// Renders a guess as a checkbox. With radio buttons, an arrow key would select one on the way to the next.
 fn guess(class: &'static str, value: &str, words: Html) -> Html {
     let field = html! { <input type="checkbox" class={format!("guess-{value}")} value={value.to_owned()} /> };
     html! { <label {class}>{ field }<span>{ words }</span></label> }
@@ -97,7 +99,8 @@ fn answers(ask: &Ask, glossary: &Glossary) -> Html {
     }
 }
 
-/// `static/boot.js` turns to the step that a button has as its value. `number` counts from 1.
+/// Renders the navigation below step `number`, counted from 1. `static/boot.js` goes to the step that a button has as
+/// its value.
 fn way_on(playback: &Playback, number: usize) -> Html {
     let lesson = playback.run().scenario();
     let is_last = number >= lesson.steps.len() && !playback.has_summary_next();

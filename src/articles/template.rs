@@ -6,7 +6,7 @@ use partitura_draw::escaped;
 use partitura_library::lesson_address;
 use partitura_scene::lesson::live;
 
-/// What stands around the parts of `index.html` that an article replaces.
+/// The pairs of delimiters around the parts of `index.html` that an article replaces.
 const TITLE: [&str; 2] = ["<title>", "</title>"];
 const DESCRIPTION: [&str; 2] = ["<meta name=\"description\" content=\"", "\""];
 const START: [&str; 2] = ["</head>", "<link rel=\"stylesheet\""];
@@ -15,7 +15,7 @@ const BEHIND_APP: &str = "<div id=\"card\">";
 
 pub(super) struct Template {
     start: String,
-    /// The whole address of the site, with a slash at its end.
+    /// The absolute URL of the site, with a trailing slash.
     address: Option<String>,
 }
 
@@ -39,7 +39,7 @@ impl Template {
         Ok(Self { start, address })
     }
 
-    /// The folder of an article, and its page.
+    /// Returns the folder of an article and its HTML page. Fails if the article's fragment has no folder.
     pub(super) fn page(&self, article: &Article) -> Result<(String, String), String> {
         let Article { fragment, html, .. } = article;
         let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
@@ -52,11 +52,11 @@ impl Template {
         let page = page
             .replace(" href=\"./", &format!(" href=\"{up}"))
             .replace(" src=\"./", &format!(" src=\"{up}"));
-        // The app must not take the network from the article. `static/boot.js` loads it afterwards.
+        // The app must not compete with the article for bandwidth. `static/boot.js` loads it afterwards.
         let page = page
             .replace(" rel=\"modulepreload\"", "")
             .replace(" rel=\"preload\"", "");
-        // For a moment the app is on the page, too, and a test's name must mean one element.
+        // The app and the article are briefly on the page together, and a test id must match only one element.
         let html = replaced(html, [" data-testid=\"", "\""], |_| String::new()).replace(" data-testid=\"\"", "");
         let html = format!(
             "<div id=\"article\" data-fragment=\"{fragment}\">{}</div>",
@@ -91,7 +91,7 @@ impl Template {
         )
     }
 
-    /// Adds what a chat reads of a page: the tags of Open Graph.
+    /// Adds the Open Graph tags, which chat apps use for link previews.
     fn with_preview(&self, page: &str, folder: &str, lesson: &str) -> String {
         let part = |[open, close]: [&str; 2]| page.split(open).nth(1)?.split(close).next();
         let image = self.address.clone().unwrap_or_else(|| way_up(folder)) + &preview::path(lesson);
@@ -111,7 +111,7 @@ impl Template {
     }
 }
 
-/// From a folder to the start page.
+/// Returns the relative path from `folder` to the start page.
 fn way_up(folder: &str) -> String {
     match folder.matches('/').count() {
         0 => "./".to_owned(),
@@ -119,7 +119,8 @@ fn way_up(folder: &str) -> String {
     }
 }
 
-/// Lets the links of the page in that folder work without the app: each fragment gets the folder of its article.
+/// Makes the links of the page in `folder` work without the app, by prefixing each fragment with the folder of its
+/// article.
 fn linked(html: &str, folder: &str) -> String {
     replaced(html, [" href=\"", "\""], |target| {
         let other = folder_of(target).unwrap_or_default();
@@ -132,7 +133,7 @@ fn linked(html: &str, folder: &str) -> String {
     })
 }
 
-/// Replaces each part of a text that stands between the two marks.
+/// Replaces each part of `text` between `open` and `close` with the result of `new`.
 fn replaced(text: &str, [open, close]: [&str; 2], new: impl Fn(&str) -> String) -> String {
     let parts = text
         .split(open)

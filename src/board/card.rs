@@ -66,7 +66,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     }
 }
 
-/// A field for the name of a part that is the person's own.
+/// Renders the card's title: an input field if the user may rename the part (`own`), or else a heading.
 fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
     let Some(id) = own.cloned() else {
         return html! { <h2>{ name }</h2> };
@@ -154,7 +154,7 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
     });
     let (node, is_new) = (node.clone(), use_mut_ref(|| card.is_new));
     use_effect_with(card.offers.is_some(), move |_| {
-        // The press that has opened it takes the focus first.
+        // The click that opened the card moves the focus, so wait until it has done so.
         let timer = Timeout::new(0, move || {
             let Some(card) = node.cast::<HtmlElement>() else {
                 return;
@@ -169,7 +169,7 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
     });
 }
 
-/// A press beside the card closes it, unless it chooses a part.
+/// Closes the card on a click outside it, unless the click selects a part.
 #[hook]
 fn use_dismissal(context: &RunContext) {
     use_effect_with(context.clone(), |context| {

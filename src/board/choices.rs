@@ -9,12 +9,12 @@ use partitura_engine::setup::Setting;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The main choices, and the others one click further.
+/// Renders the main choices, and the others behind *More choices*.
 pub(super) fn list(context: &RunContext, part: Option<&PartId>, choices: &[Choice]) -> Html {
     let part = part.cloned();
     let on_choose = context.callback(move |context, values| _ = apply(context, &Edit::Choose(part.clone(), values)));
     let rows = |choices: &[Choice]| html! { <div>{ for choices.iter().map(|choice| row(choice, &on_choose)) }</div> };
-    // One more choice takes no more room than the way to it.
+    // A single extra choice takes no more space than the *More choices* toggle.
     let shown = if choices.len() == Choice::MAIN + 1 {
         choices.len()
     } else {

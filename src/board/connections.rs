@@ -7,7 +7,7 @@ use crate::context::RunContext;
 use partitura_board::{Board, Direction, Edit, Offer, PartId, PartKind};
 use yew::prelude::*;
 
-/// A line for each side of the part.
+/// Renders the connections of a part: one line for its inputs, and one for its outputs.
 pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
     let side = |direction: Direction| {
         let verb = direction.verb(id.kind)?;
@@ -48,7 +48,8 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
     }
 }
 
-/// A side without a connection gets one at once if only one part fits.
+/// Starts picking a part to connect in `direction`. If there is no connection yet and only one part fits, connects that
+/// part at once.
 fn begin(context: &RunContext, id: &PartId, direction: Direction, is_needed: bool) {
     let offers = Offer::all(context.read().playback.run().plan(), id, direction);
     if let ([only], true) = (
@@ -63,7 +64,7 @@ fn begin(context: &RunContext, id: &PartId, direction: Direction, is_needed: boo
     });
 }
 
-/// Ends the search for a part to connect. Returns whether there was one.
+/// Cancels picking a part to connect. Returns whether the user was picking one.
 pub(super) fn cancel(context: &RunContext) -> bool {
     let is_open = context
         .dispatch::<BoardState>()
@@ -75,7 +76,7 @@ pub(super) fn cancel(context: &RunContext) -> bool {
     is_open
 }
 
-/// All other parts. Each that cannot be connected says why.
+/// Lists all other parts as candidates to connect. Each that cannot be connected says why.
 pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, offers: &[Offer]) -> Html {
     let entry = |Offer { part, edit, note }: &Offer| {
         let edit = edit.clone();

@@ -10,7 +10,7 @@ use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
 pub struct BoardMarksProps {
-    /// The places of the parts in the picture. The first one of a part is its own.
+    /// The bounds of the parts in the picture. If a part has several, the first is its main node.
     pub places: Vec<(PartId, Rect)>,
 }
 
@@ -28,7 +28,7 @@ pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
     };
     let place_of = |id: &PartId| places.iter().find(|(own, _)| own == id).map(|(_, rect)| *rect);
     let own = card.part.as_ref().map(place_of);
-    // Undo can take the part away.
+    // Undo may have removed the part.
     if own == Some(None) {
         return Html::default();
     }
@@ -40,7 +40,7 @@ pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
         <div class="board-marks" data-screen-only="">
             if let Some(Some(rect)) = own { <div class="board-chosen" style={style(rect)}></div> }
             <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
-            // The picture would cut it off.
+            // The card goes into a portal, because the picture would clip it.
             if let Some(place) = gloo::utils::document().get_element_by_id("card") {
                 { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, place) }
             }

@@ -1,4 +1,5 @@
-//! The board: adding, naming, connecting and removing parts in the map, and the choices of each part.
+//! The design board, which makes the *System* map editable: adding, naming, connecting and removing parts, and changing
+//! their settings.
 
 mod card;
 mod choices;
@@ -23,28 +24,28 @@ struct BoardState(Option<OpenCard>);
 
 #[derive(Default, Clone, PartialEq)]
 struct OpenCard {
-    /// `None` for the brokers.
+    /// The part that the card shows; `None` for the brokers.
     part: Option<PartId>,
-    /// Counts the cards. A card stays in its place while its part changes.
+    /// A counter of opened cards, used as the Yew key, so that a card stays mounted while its part changes.
     number: u32,
-    /// Whether the part was just added, so that its name is typed first.
+    /// Whether the part was just added, so that its name field gets the focus.
     is_new: bool,
-    /// While a part to connect is chosen: the side, and what is possible there.
+    /// The direction and the candidate parts, while the user picks a part to connect.
     offers: Option<(Direction, Rc<[Offer]>)>,
-    /// Opens the menu with the faults of the thing that was clicked.
+    /// Opens the menu of faults for the clicked part.
     on_faults: Option<Callback<()>>,
     /// Why the last change was refused.
     problem: Option<String>,
 }
 
-/// Whether the map is a board now. A lesson, a slide and a comparison only show their runs.
+/// Whether the map is an editable design board now. A lesson, a slide and a comparison only show their runs.
 pub fn is_open(page: &PageState) -> bool {
     let layout = &page.layout;
     let is_free = layout.is_lab && !layout.is_presenting && !layout.is_editing;
     is_free && layout.view == ViewId::System && !page.playback.is_comparing() && !page.playback.run().is_live()
 }
 
-/// Handles a click on a part. It is connected if the person looks for a part to connect. Otherwise its card opens.
+/// Handles a click on a part: connects it if the user is picking a part to connect, and otherwise opens its card.
 pub fn choose_part(context: &RunContext, part: PartId, on_faults: Option<Callback<()>>) {
     let open = context.dispatch::<BoardState>().get();
     let offers = open
@@ -79,7 +80,7 @@ fn close_card(context: &RunContext) {
     context.dispatch::<BoardState>().set(BoardState(None));
 }
 
-/// Carries out an edit, or shows in the open card why it is refused. Returns whether it is done.
+/// Applies an edit, or shows in the open card why it is refused. Returns whether it was applied.
 fn apply(context: &RunContext, edit: &Edit) -> bool {
     let command = edit.to_command(context.read().playback.run());
     if let (Some(command), Edit::Choose(part, _)) = (command, edit) {

@@ -34,7 +34,7 @@ pub fn BoardTools() -> Html {
         <div class="board-tools" role="group" aria-label="Add a part" data-screen-only="">
             <div>
                 { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add) }
-                // The board of an interview has no timeline, where Undo usually is.
+                // The board of an interview has no timeline, which is where Undo usually is.
                 if page.is_interview() { { undo.text("Undo") } }
                 { brokers.text(counted(run.setup().brokers.into(), "broker")) }
             </div>
@@ -46,7 +46,7 @@ fn add(context: &RunContext, kind: PartKind) {
     let board = || Board::from_run(context.read().playback.run());
     let id = board().spare_id(kind);
     let intent = Edit::Add(id.clone()).to_intent(context.read().playback.run().plan());
-    // A toast says why if the run has no room for it.
+    // A toast says why if the run has no capacity for another part.
     match intent {
         Ok(intent) => context.execute(intent),
         Err(problem) => context.say(problem),

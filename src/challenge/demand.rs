@@ -1,4 +1,4 @@
-//! One demand: whether it is met, why not, and the ways to watch that and to learn more.
+//! The row of one requirement of a challenge: whether it is met and why not, with a replay of the failure and a hint.
 
 use super::note_on_board;
 use super::watched::watch_button;
@@ -13,10 +13,10 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct DemandRowProps {
-    /// From 0.
+    /// The index of the requirement in the challenge.
     pub place: usize,
     pub demand: Demand,
-    /// `None` before the first test.
+    /// The verdict on the requirement; `None` before the first test.
     pub verdict: Option<DemandVerdict>,
     /// Whether the verdict is on an earlier design.
     pub is_stale: bool,

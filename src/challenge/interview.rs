@@ -1,15 +1,15 @@
-//! What a mock interview and the board of its challenge tell each other.
+//! Connects a mock interview to the design board of its challenge.
 
 use crate::context::{Kept, RunContext};
 use partitura_exam::{Clarification, MockInterview, MockStage};
 use yew::prelude::*;
 use yewdux::use_selector;
 
-/// What the candidate has asked, while the open board is that of the interview and has not been tested. The board then
-/// shows only the demands that these questions have uncovered.
+/// Returns the clarifying questions that the candidate has asked. `None` unless the open board is that of the interview
+/// and has not been tested yet. The board then shows only the requirements that these questions have uncovered.
 #[hook]
 pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
-    // The clock changes the interview each second, and the board need not follow that.
+    // The clock changes the interview each second, and the board need not render again for that.
     let untested = use_selector(|kept: &Kept<Option<MockInterview>>| {
         let interview = kept
             .0
@@ -22,7 +22,7 @@ pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
     (page.is_interview() && page.playback.run().scenario().id == challenge).then_some(asked)
 }
 
-/// Changes the interview, if the open board is the one on which its candidate draws.
+/// Applies `change` to the mock interview, if it is in its design stage and the open board is its board.
 pub fn note_on_board(context: &RunContext, change: impl FnOnce(&mut MockInterview)) {
     let page = context.read();
     let challenge = page.is_interview().then(|| page.playback.run().scenario().id.clone());

@@ -1,4 +1,4 @@
-//! A challenge on the page: its task and its demands beside the board, and the test of the design.
+//! The panel of a challenge: its task and requirements beside the board, and the test of the design.
 
 mod demand;
 mod interview;
@@ -29,7 +29,7 @@ use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
 pub struct ChallengePanelProps {
-    /// Does what an entry of the menu *More* does.
+    /// Runs an entry of the *More* menu.
     pub on_more: Callback<MoreEntry>,
     /// The clock of a mock interview.
     pub clock: Option<Html>,
@@ -43,7 +43,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let clarifications = use_clarifications(&context);
     let page = context.read();
     let (plan, scenario) = (page.playback.run().plan(), page.playback.run().scenario());
-    // A test from before the interview would give its demands away.
+    // A test from before the interview would reveal the requirements.
     let tested = state.of(plan).filter(|_| clarifications.is_none());
     let is_current = tested.is_some_and(|test| test.plan == plan.only_settings());
     let examination = tested.map(|test| &test.examination);
@@ -120,7 +120,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         None => format!(" · best known: {}", dollars(challenge.best_cost)),
     };
     let terms = Vec::from_iter(known().map(|(_, demand)| (demand.title.clone(), demand_terms(challenge, demand))));
-    // On a phone the demands are below the board, and only the button is in view.
+    // On a phone the requirements are below the board, and only the button is in view.
     let demands_place = body.clone();
     let test = button("strong", "test-design").on(on_test.reform(move |event| {
         bring_into_view(&demands_place);

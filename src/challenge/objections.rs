@@ -1,9 +1,9 @@
-//! *An interviewer would object*.
+//! The list of objections to a design, headed *An interviewer would object*.
 
 use partitura_design::judge::Objection;
 use yew::prelude::*;
 
-/// Nothing, if there are none.
+/// Renders the objections, or nothing if there are none.
 pub(super) fn view(objections: &[Objection]) -> Html {
     html! {
         if !objections.is_empty() {

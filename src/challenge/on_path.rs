@@ -1,4 +1,4 @@
-//! A challenge as a part of an assignment or of a mock interview. Those keep the design as its file.
+//! A challenge within an assignment or a mock interview. Both store the design as the text of a design file.
 
 use super::test::TestState;
 use crate::context::{Pace, RunContext, address, use_run};
@@ -21,13 +21,14 @@ fn address_of(plan: &Plan, path: PathId) -> Result<String, String> {
     ))
 }
 
-/// The address of the board with that design. A file that cannot be read gives the design to start from.
+/// Returns the URL fragment of the board with the design in `file`. If that cannot be parsed, the board has the
+/// challenge's starting design.
 pub fn board_address(challenge: &str, file: &str, path: PathId) -> String {
     let address = plan_of(challenge, file).and_then(|plan| address_of(&plan, path));
     address.unwrap_or_else(|_| path.address_of(challenge, None))
 }
 
-/// Leaves the open page, and plays a run of that design.
+/// Leaves the open page, and plays `replay` on the design in `file`.
 pub fn watch_design(context: &RunContext, challenge: &str, file: &str, replay: &Replay, path: PathId) {
     let plan = plan_of(challenge, file).and_then(|design| replay.plan(&design));
     match plan.and_then(|plan| Ok((address_of(&plan, path)?, plan))) {
@@ -42,7 +43,7 @@ pub fn watch_design(context: &RunContext, challenge: &str, file: &str, replay: &
     }
 }
 
-/// Calls `keep` with the challenge's id and the design's file, after each change of a design on that path.
+/// Calls `keep` with the challenge's id and the design file, after each change of a design that was opened from `path`.
 #[hook]
 pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
     let context = use_run(Pace::Still);
@@ -50,7 +51,7 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
     let is_on_path = page.layout.path == Some(path) && page.is_challenge();
     let (context, is_file, opened) = (context.clone(), page.origin.is_some(), use_mut_ref(|| None));
     let plan = page.playback.run().plan();
-    // Each link that is opened has a scenario of its own. Back in the browser must not bring an older design.
+    // Each opened link has its own scenario instance. The browser's Back button must not restore an older design.
     let is_edit = opened
         .replace(Some(plan.scenario.clone()))
         .is_some_and(|before| Rc::ptr_eq(&before, &plan.scenario));
@@ -63,7 +64,7 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
     });
 }
 
-/// The link to the page that has led here.
+/// Returns the link back to the page that led to the challenge; `None` without a `path`.
 pub(super) fn way_back(path: Option<PathId>) -> Option<Html> {
     let [_, href, words] = path?.row();
     Some(html! { <a class="link" {href}>{ words }</a> })

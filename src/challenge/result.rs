@@ -1,4 +1,4 @@
-//! What a candidate gets for a design that passes: its cost, what to say, its limits, and ways to take it along.
+//! The result panel for a design that passes: its cost, what to say in an interview, its limits, and export buttons.
 
 use super::watched::watch_button;
 use crate::browser::save;
@@ -12,7 +12,7 @@ use partitura_scene::menu::more::MoreEntry;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-/// `number` is the place of a built-in challenge, from 0.
+/// Renders the result of a design that passes. `number` is the index of the challenge, if it is built in.
 pub(super) fn view(
     context: &RunContext,
     examination: &Examination,
@@ -47,7 +47,8 @@ pub(super) fn view(
                 { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>
             { examination.objections.as_deref().map(super::objections::view) }
-            // In a mock interview they would answer the follow-ups, so its report has them.
+            // In a mock interview these statements would answer the follow-up questions, so they appear in its report
+            // instead.
             if let Some(sentences) = examination.sentences().filter(|_| !context.read().is_interview()) {
                 <h3>{ "Say it in the interview" }</h3>
                 <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>

@@ -1,4 +1,5 @@
-//! The task and the demands in a dialog. On a phone they are below the board, and this keeps them in reach.
+//! A dialog with the task and the requirements. On a phone they are below the board, and the dialog keeps them in
+//! reach.
 
 use crate::components::button::button;
 use crate::components::dialog::Dialog;
@@ -8,7 +9,7 @@ use yew::prelude::*;
 pub(super) struct TaskButtonProps {
     pub title: AttrValue,
     pub task: Html,
-    /// The title and the terms of each demand that the candidate knows.
+    /// The title and the description of each requirement that the candidate knows.
     pub demands: Vec<(String, String)>,
 }
 

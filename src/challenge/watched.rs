@@ -1,4 +1,4 @@
-//! *Watch it*: plays the run in which a demand fails, with its metric above the picture.
+//! *Watch it*: plays the run in which a requirement fails, with its metric above the picture.
 
 use super::test::TestState;
 use crate::components::button::button;
@@ -26,14 +26,14 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
             .reduce_mut(|state| (state.watched, state.is_watched_from_path) = (watched, false));
         context.open_view(ViewId::System);
         context.execute(Intent::Watch(Box::new(plan), replay.from_us, replay.title.clone()));
-        // On a phone the picture is above the demands.
+        // On a phone the picture is above the requirements.
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     });
     button("link", "watch").on(onclick).text("Watch it")
 }
 
-/// The fault scenario that is watched, the demand that it breaks, and how much of its flaw there is at this moment. It
-/// also lets the run skip its waiting.
+/// Shows the fault scenario that is being watched, the requirement that it violates, and the current size of the
+/// violation. Also makes the playback skip the spans in which the run only waits.
 #[partitura_component::component]
 pub fn WatchedMetric() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());

@@ -17,7 +17,7 @@ use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct AssignmentPageProps {
-    /// The assignment that the address names. An empty one stands for the one that was opened last.
+    /// The assignment in the URL. An empty one means the assignment that was opened last.
     pub named: Assignment,
 }
 

@@ -1,4 +1,5 @@
-//! A teacher chooses the parts of an assignment. The address has them, so a bookmark keeps the choice.
+//! The page on which a teacher chooses the parts of an assignment. They are stored in the URL, so a bookmark keeps the
+//! choice.
 
 use crate::components::button::button;
 use crate::components::form::SelectField;

@@ -1,4 +1,4 @@
-//! What a teacher takes from an assignment: its link, its code, and its worksheet.
+//! The handout of an assignment for a teacher: its link, its QR code, and its worksheet.
 
 use crate::components::code_block::code_block;
 use crate::context::article;

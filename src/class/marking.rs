@@ -1,4 +1,4 @@
-//! *Mark a class*: takes the hand-ins, and sends their runs to a worker on each core.
+//! *Mark a class*: takes the students' submissions, and sends their runs to one Web Worker per core.
 
 use crate::browser::save;
 use crate::components::button::button;
@@ -16,7 +16,8 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store, use_store};
 
-/// It stays while a run is watched, and is never stored: it has names.
+/// The state of marking a class. It stays in memory while a run is watched, and is never persisted, because it has
+/// students' names.
 #[derive(Clone, Default, PartialEq, Store)]
 struct Class {
     marking: Marking,
@@ -41,7 +42,7 @@ fn play(store: Dispatch<Class>) {
     }
 }
 
-/// It also plays what is added meanwhile.
+/// Runs all unsolved lessons and unmarked designs on workers, including those that are added meanwhile.
 async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
     loop {
         let (lessons, designs) = (store.get().marking.unsolved(), store.get().marking.unplayed());
@@ -97,7 +98,7 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
     use_effect_with((props.link.clone(), store.clone()), |(link, store)| {
         if let Some(link) = link {
             add(store, "The link", link);
-            // The address has a name, and may be on a projector.
+            // The URL contains a student's name, and may be shown on a projector.
             address::redirect(&ClassPage::Mark.to_string());
         }
     });

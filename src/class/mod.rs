@@ -1,5 +1,5 @@
-//! The pages for a class: the ready one, an assignment, its worksheet, and the marks. Their rules are in
-//! `partitura_exam`.
+//! The pages for teaching a class: the ready-made class, an assignment, its worksheet, and the marking. Their rules are
+//! in `partitura_exam`.
 
 mod assignment;
 mod compose;

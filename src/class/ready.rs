@@ -1,4 +1,4 @@
-//! The ready class, with the notes for its teacher.
+//! The page of the ready-made 45-minute class, with notes for the teacher.
 
 use super::worksheet::answers;
 use crate::site::{heading, print_button};

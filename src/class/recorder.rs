@@ -10,7 +10,8 @@ impl Keep for Homework {
     const KEY: &'static str = "partitura.homework";
 }
 
-/// Draws nothing. It notes a guess before its clip shows the answer.
+/// Stores a student's guesses and designs as homework, and draws nothing. A guess is stored before its clip shows the
+/// answer.
 #[partitura_component::component]
 pub fn HomeworkRecorder() -> Html {
     use_design_on(PathId::Assignment, |context, challenge, file| {

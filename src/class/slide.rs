@@ -1,4 +1,4 @@
-//! A slide of the ready class between its lessons: a task, with the code and the address of the assignment.
+//! A slide between the lessons of the ready-made class: a task, with the QR code and the URL of the assignment.
 
 use crate::context::{address, article};
 use crate::dialogs::share::qr::{code, only_here};
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ClassSlideProps {
-    /// The index of its part.
+    /// The index of the slide's part in `PARTS`.
     pub index: usize,
 }
 
@@ -50,7 +50,8 @@ pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
     }
 }
 
-/// The last slide stays, so that one press too many does not take the homework off the screen.
+/// Handles a key press on a slide. Page Down does nothing on the last slide, so that an extra press does not hide the
+/// homework.
 fn press(event: &KeyboardEvent, index: usize) {
     let has_dialog = matches!(gloo::utils::document().query_selector("dialog[open]"), Ok(Some(_)));
     if has_dialog || event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() {

@@ -1,4 +1,5 @@
-//! The questions and the demands of an assignment, to print: for students, or with the answers that the runs give.
+//! A printable worksheet with the questions and requirements of an assignment: blank for students, or with the answers
+//! from the simulation.
 
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::site::{FilesMissing, heading, print_button, waiting};
@@ -75,7 +76,8 @@ fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
     }
 }
 
-/// Each demand of a challenge, with the choices of the best known design that meet it. `None` for a lesson.
+/// Lists each requirement of a challenge, with the choices of the best known design that satisfy it. Returns `None` if
+/// `id` is not a challenge.
 pub(super) fn answers(id: &str) -> Option<Html> {
     let challenge = Scenario::built_in(id).filter(|_| is_challenge(id))?.challenge?;
     Some(html! {

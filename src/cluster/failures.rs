@@ -1,4 +1,4 @@
-//! *If this fails*: the table, and the run of one of its rows.
+//! The section *If this fails*: a table of failures, and the simulation of the chosen one.
 
 use super::parts::{partition_names, scrolling, section};
 use super::store::SectionProps;

@@ -1,4 +1,4 @@
-//! The box for pastes and files, and what became of each.
+//! The input box for pasted text and files, with the result of parsing each input.
 
 use super::store::{ClusterStore, SharedReport};
 use crate::browser::{make_room, transferred_text};
@@ -15,15 +15,15 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Dispatch, use_dispatch};
 
-/// About this much memory is needed for the answers, for each byte of a describe.
+/// The approximate bytes of memory that the analysis needs for each byte of `--describe` output.
 const BYTES_PER_BYTE: usize = 8;
-/// The number of texts whose receipts stand beside the box, although nothing is wrong with them.
+/// How many of the latest inputs show their parse result beside the box even if nothing is wrong with them.
 const LAST_RECEIPTS: usize = 2;
 
 #[derive(PartialEq, Properties)]
 pub struct PasteBoxProps {
     pub report: SharedReport,
-    /// The answers. A paste on them counts, too.
+    /// The result sections. Text that is pasted onto them is read, too.
     pub children: Html,
 }
 
@@ -31,7 +31,7 @@ pub struct PasteBoxProps {
 pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
     let (dispatch, chooser, area) = (use_dispatch::<ClusterStore>(), use_node_ref(), use_node_ref());
     use_effect_with(area.clone(), |area| {
-        // After the dialog has opened, which moves the focus itself.
+        // Deferred until the dialog has opened, because opening moves the focus.
         let area = area.clone();
         spawn_local(async move { _ = area.cast::<HtmlElement>().map(|area| area.focus()) });
     });
@@ -63,7 +63,7 @@ pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
     };
     let forget = dispatch.reduce_mut_callback(ClusterStore::forget_all);
     let is_empty = report.receipts.is_empty();
-    // *Now* must stay in view. *What was read* has the others.
+    // The list is short so that the section *Now* stays in view. *What was read* lists the other receipts.
     let needs_a_look =
         |(place, receipt): &(usize, &Receipt)| place + LAST_RECEIPTS >= report.receipts.len() || !receipt.is_clean();
     html! {
@@ -104,7 +104,8 @@ pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
     }
 }
 
-/// The text never gets into the box, because it can have passwords.
+/// Returns the pasted text, or `None` for a paste into a number field. The text is kept out of the box, because it may
+/// contain passwords.
 fn pasted(event: &Event) -> Option<Vec<u8>> {
     if event
         .target_dyn_into::<HtmlInputElement>()
@@ -116,7 +117,7 @@ fn pasted(event: &Event) -> Option<Vec<u8>> {
     Some(transferred_text(&event.dyn_ref::<ClipboardEvent>()?.clipboard_data()?))
 }
 
-/// Dropped files come from `static/boot.js`.
+/// Returns the dropped text. Dropped files are handled by `static/boot.js` instead.
 fn dropped(event: &DragEvent) -> Option<Vec<u8>> {
     event.prevent_default();
     Some(transferred_text(&event.data_transfer()?))
@@ -151,7 +152,7 @@ pub fn receipt(receipt: &Receipt) -> Html {
     }
 }
 
-/// Reads files in their order, and then shows the answers once.
+/// Reads the files in order, then updates the report once.
 pub fn read_files(dispatch: &Dispatch<ClusterStore>, files: Vec<File>) {
     let dispatch = dispatch.clone();
     spawn_local(async move {

@@ -1,4 +1,4 @@
-//! *What was read*, with names and values, and *Not checked*.
+//! The sections *What was read*, which lists the parsed brokers, topics and settings, and *Not checked*.
 
 use super::input::receipt;
 use super::parts::{Folded, section};
@@ -8,7 +8,7 @@ use partitura_advisor::SettingList;
 use yew::prelude::*;
 use yewdux::use_dispatch;
 
-/// With more topics, their list is folded.
+/// The list of topics is collapsed if it is longer than this.
 const MAX_TOPICS: usize = 8;
 
 #[partitura_component::component]

@@ -1,4 +1,5 @@
-//! *Lag and load*: for each diagnosis its cures, when the worker has played them, and what the paste cannot tell.
+//! The section *Lag and load*: for each diagnosis, its remedies once the worker has simulated them, and what the pasted
+//! text leaves uncertain.
 
 use super::parts::{Folded, run_link, section};
 use super::store::{ClusterStore, SharedReport};

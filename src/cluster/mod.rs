@@ -1,6 +1,8 @@
-//! The dialog *Your cluster*. All its answers and sentences come from `partitura_advisor`.
+//! The dialog *Your cluster*, which analyses pasted tool output and config files. All its results and texts come from
+//! `partitura_advisor`.
 //!
-//! It is a program of its own, because its readers are large and no lesson needs them. `dialogs::your_cluster` loads it.
+//! The dialog is a separate program, because its parsers are large and no lesson needs them. `dialogs::your_cluster`
+//! loads it.
 
 mod failures;
 mod input;
@@ -29,7 +31,7 @@ use what_if::WhatIf;
 use yew::prelude::*;
 use yewdux::{Dispatch, use_store};
 
-/// Starts *Your cluster*. Its dialog opens when the app says so.
+/// Starts the program *Your cluster*. Its dialog opens when the app sends the `OPEN` event.
 pub fn mount() {
     handle_panics();
     let open = |_: &Event| {
@@ -38,7 +40,7 @@ pub fn mount() {
         input::read_files(&dispatch, take_cluster_request().unwrap_or_default());
     };
     EventListener::new(&gloo::utils::window(), OPEN, open).forget();
-    // Inside an element of the app, the app's Yew would take these listeners for its own.
+    // The root is outside the app's elements. Inside them, the app's Yew would mistake these listeners for its own.
     if let Some(root) = gloo::utils::document().get_element_by_id("cluster") {
         yew::Renderer::<ClusterDialog>::with_root(root).render();
     }

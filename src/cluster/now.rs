@@ -1,4 +1,4 @@
-//! *Now*: the brokers with their copies, what is broken, and the groups.
+//! The section *Now*: the brokers with their replicas, current faults, and the consumer groups.
 
 use super::parts::{partition_names, scrolling, section};
 use super::store::SectionProps;
@@ -9,7 +9,8 @@ use partitura_advisor::now::{BrokerReplicas, Finding, Health};
 use partitura_format::grouped;
 use yew::prelude::*;
 
-/// If a broker has more copies than fit into its rows, a square stands for several. Of many brokers, each has one row.
+/// The number of replica squares in a row of a broker. If the replicas do not fit in its rows, a square stands for
+/// several. In a large cluster, each broker gets one row.
 const SQUARES_IN_A_ROW: usize = 10;
 const MAX_ROWS: usize = 6;
 const FEW_BROKERS: usize = 12;
@@ -55,7 +56,7 @@ fn finding(finding: &Finding) -> Html {
 }
 
 fn broker(broker: &BrokerReplicas, per_square: usize) -> Html {
-    // One unhealthy replica gets a square, however many are well.
+    // Rounds up, so that a single unhealthy replica gets a square however many are healthy.
     let squares = broker
         .kinds()
         .into_iter()

@@ -1,4 +1,4 @@
-//! What several sections draw: a heading, partitions, a link to a run, and the steps of a cure.
+//! Elements that several sections share: a heading, a list of partitions, a link to a run, and the steps of a remedy.
 
 use crate::browser::{home, save};
 use crate::components::button::button;
@@ -8,7 +8,7 @@ use partitura_advisor::instructions::{Block, Instructions};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The most topics that a list names at first.
+/// The maximum number of topics that a list of partitions names before it is expanded.
 const NAMED_TOPICS: usize = 3;
 
 pub fn section(title: &'static str, children: Html) -> Html {
@@ -24,7 +24,7 @@ pub fn run_link(text: &'static str, fragment: &str, on_leave: &Callback<()>) -> 
     html! { <a href={format!("#{fragment}")} onclick={on_leave.reform(drop)}>{ text }</a> }
 }
 
-/// The first partitions of a list, with a button for all.
+/// Renders the first partitions of a list, with a *Show all* button if there are more.
 pub fn partition_names(list: &PartitionList) -> Html {
     let (first, is_cut) = list.lines(NAMED_TOPICS);
     html! { <PartitionNames {first} all={is_cut.then(|| list.clone())} /> }
@@ -56,7 +56,7 @@ fn PartitionNames(PartitionNamesProps { first, all }: &PartitionNamesProps) -> H
 #[derive(PartialEq, Properties)]
 pub struct FoldedProps {
     pub summary: AttrValue,
-    /// Makes what is inside. It can be large, so it is made only while it is open.
+    /// Renders the content. Called only while the section is expanded, because the content can be large.
     pub inside: Callback<(), Html>,
 }
 
@@ -70,7 +70,8 @@ pub fn Folded(FoldedProps { summary, inside }: &FoldedProps) -> Html {
     html! { <details {ontoggle}><summary>{ summary }</summary>if *is_open { { inside.emit(()) } }</details> }
 }
 
-/// Do, check and undo. The reason is left out, because the page has the metrics and the link already.
+/// Renders the steps to apply, check and undo a remedy. The rationale is left out, because the page already shows the
+/// metrics and the link.
 pub fn steps(instructions: &Instructions) -> Html {
     let block = |block: &Block| match block {
         Block::Text(text) => html! { <p>{ text }</p> },

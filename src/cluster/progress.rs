@@ -1,4 +1,4 @@
-//! Plays the runs of a report in the worker: first the cures of its lags, and then its risks.
+//! Runs the simulations of a report in the worker: first the remedies for consumer lag, then the risks.
 
 use super::store::{ClusterStore, SharedReport};
 use crate::worker::{JobWorker, spawn_until_dropped};
@@ -9,14 +9,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_dispatch;
 
-/// How far the runs of a report are.
+/// The progress of the simulations of a report.
 #[derive(Clone, Default, PartialEq)]
 pub struct Progress {
-    /// The advice for the diagnoses that are played so far.
+    /// The advice for the diagnoses simulated so far.
     pub advice: Rc<Vec<Advice>>,
-    /// The verdicts on the risks that are played so far.
+    /// The verdicts on the risks simulated so far.
     pub verdicts: Rc<Vec<Verdict>>,
-    /// The runs of the next risk that are over.
+    /// The number of finished runs of the risk being simulated.
     pub runs: usize,
 }
 
@@ -77,14 +77,14 @@ struct Player {
 }
 
 impl Player {
-    /// Plays these runs, unless they were played before. `on_run` gets the number of those that are over.
+    /// Runs the trials, or returns their cached outcomes. After each run, `on_run` gets the number of finished runs.
     async fn play(&mut self, trials: Vec<Trial>, on_run: impl Fn(usize)) -> Result<Vec<TrialOutcome>, String> {
         if let Some((_, outcomes)) = self.store.played.borrow().iter().find(|(played, _)| *played == trials) {
             return Ok(outcomes.clone());
         }
         let mut outcomes = Vec::new();
         for trial in &trials {
-            // After an error the worker may be gone, so it is put back only after a run.
+            // After an error the worker may be gone, so it is put back only after a successful run.
             let mut worker = match self.worker.take() {
                 Some(worker) => worker,
                 None => JobWorker::start().await?,

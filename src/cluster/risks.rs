@@ -1,4 +1,5 @@
-//! *Settings that do harm*: each risk at once, and its verdict when the worker has played its runs.
+//! The section *Settings that do harm*. Each risk is listed at once, and gets its verdict when the worker has simulated
+//! it.
 
 use super::parts::{Folded, run_link, section, steps};
 use super::progress::Progress;
@@ -69,7 +70,7 @@ pub fn Risks(props: &RisksProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct RiskCardProps {
     report: SharedReport,
-    /// The place of the risk in the report.
+    /// The index of the risk in the report.
     place: usize,
     verdict: Option<Verdict>,
     on_leave: Callback<()>,
@@ -125,7 +126,7 @@ fn RiskCard(
     }
 }
 
-/// A dot for each run. Those with harm are filled.
+/// Draws a dot for each run, and fills the dots of the `harmed` runs.
 fn runs(label: &'static str, harmed: usize) -> Html {
     let dot = |run| html! { <i class={(run < harmed).then_some("harmed")} /> };
     html! { <><small>{ label }</small><span>{ for (0..RUNS).map(dot) }</span></> }

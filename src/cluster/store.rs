@@ -1,4 +1,5 @@
-//! What the dialog keeps while the page is open, so that a person can come back from a run. Nothing is stored.
+//! The state of the dialog. It lasts while the page is open, so that the user can come back from a run, and is never
+//! persisted.
 
 use partitura_advisor::{Report, Session};
 use partitura_run::trial::{Trial, TrialOutcome};
@@ -16,7 +17,7 @@ type PlayedRuns = (Vec<Trial>, Vec<TrialOutcome>);
 pub struct ClusterStore {
     pub is_open: bool,
     pub report: SharedReport,
-    /// The runs so far. A new paste plays only those that have changed.
+    /// A cache of the finished runs, so that a new paste simulates only the runs that have changed.
     pub played: Rc<RefCell<Vec<PlayedRuns>>>,
     session: Rc<Session>,
 }
@@ -38,7 +39,7 @@ impl Store for ClusterStore {
 }
 
 impl ClusterStore {
-    /// Changes the session, and works out its answers.
+    /// Changes the session, and recomputes the report.
     pub fn change(&mut self, change: impl FnOnce(&mut Session)) {
         change(Rc::make_mut(&mut self.session));
         self.report = SharedReport(Rc::new(self.session.report()));
@@ -50,7 +51,7 @@ impl ClusterStore {
     }
 }
 
-/// A report as a property. It is large, so only the same one is equal.
+/// A shared report, for use as a Yew property. A report is large, so equality compares pointers.
 #[derive(Clone)]
 pub struct SharedReport(Rc<Report>);
 

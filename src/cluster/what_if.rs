@@ -1,4 +1,4 @@
-//! *What if*: the questions about one topic, and their answers.
+//! The section *What if*: questions about one topic, and their simulated answers.
 
 use super::parts::{Folded, run_link, section, steps};
 use super::store::{ClusterStore, SectionProps, SharedReport};
@@ -95,7 +95,8 @@ pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
     section("What if", inside)
 }
 
-/// Whether the field lists all topics. Hundreds take long to draw, so they come a moment after the first answers.
+/// Whether the topic selector lists all topics yet. Hundreds of options are slow to render, so they are added shortly
+/// after the first results.
 #[hook]
 fn use_all_topics(report: &SharedReport) -> bool {
     const MAX_AT_ONCE: usize = 200;
@@ -109,7 +110,7 @@ fn use_all_topics(report: &SharedReport) -> bool {
     !is_long || *has_waited
 }
 
-/// The question that was asked of this report, and the way to ask one.
+/// Returns the question that was last asked about this report, and a callback that asks another.
 #[hook]
 pub fn use_question(report: &SharedReport) -> (Option<Question>, Callback<Question>) {
     let asked = use_state(|| None::<(SharedReport, Question)>);

@@ -64,7 +64,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
     }
 }
 
-/// The headline of one of two runs. It keeps its place while there is nothing to report.
+/// The status line of one of two compared runs. It keeps its space in the layout while it is empty.
 #[partitura_component::component]
 pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));

@@ -14,19 +14,19 @@ use yewdux::{Store, use_store};
 pub enum ChosenMetrics {
     #[default]
     Differing,
-    /// The measures with these ids.
+    /// Only the metrics with these ids.
     Only(Vec<String>),
     All,
 }
 
-/// One row for each measure, with the values of both runs. A sign marks the better one.
+/// Renders a row for each metric, with the values of both runs. A tick marks the better value.
 #[partitura_component::component]
 pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
     let (chosen, dispatch) = use_store::<ChosenMetrics>();
     let page = context.read();
     let mut table = Comparison::from_runs(page.run(Side::Left), page.run(Side::Right));
-    // A print has this table also for a single run.
+    // A printout shows this table even for a single run.
     let is_alone = !page.playback.is_comparing();
     table.keep_only(|row| match &*chosen {
         ChosenMetrics::Differing => is_alone || row.differs(),

@@ -1,4 +1,4 @@
-//! A band is a named part of a view, across its width. Some views are only bands below each other.
+//! A band is a named, full-width section of a view. Some views are just a stack of bands.
 
 use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
@@ -6,16 +6,16 @@ use yew::{AttrValue, Classes, Html, Properties, classes, html};
 pub struct BandProps {
     /// The band's name for screen readers.
     pub label: AttrValue,
-    /// Without it, the band has no header.
+    /// The title in the header. Without a title, the band has no header.
     #[prop_or_default]
     pub title: Option<Html>,
-    /// In the header, in front of the title.
+    /// The content of the header before the title.
     #[prop_or_default]
     pub before_title: Html,
-    /// In the header, behind the title: a sentence, or buttons.
+    /// The content of the header after the title: a sentence, or buttons.
     #[prop_or_default]
     pub after_title: Html,
-    /// The band is no card: it has no frame and no background, unless its class gives them.
+    /// Whether to omit the card style. The band then has no frame or background, unless its class adds them.
     #[prop_or_default]
     pub plain: bool,
     #[prop_or_default]
@@ -44,12 +44,12 @@ pub struct BandViewProps {
     pub name: &'static str,
     /// The view's name for screen readers.
     pub label: &'static str,
-    /// A heading that only screen readers get.
+    /// A heading for screen readers only.
     pub heading: &'static str,
     pub children: Html,
 }
 
-/// A view of bands. It fills its place, and scrolls.
+/// A view that consists of bands. It fills the available space, and scrolls.
 #[partitura_component::component]
 pub fn BandView(props: &BandViewProps) -> Html {
     html! {

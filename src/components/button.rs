@@ -3,7 +3,7 @@
 use super::icon::{Icon, sign};
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
-/// A button in the making. Attributes that are not set are left out.
+/// A builder for a button. Attributes that are not set are left out.
 #[derive(Default)]
 #[must_use]
 pub struct Button {
@@ -20,7 +20,7 @@ pub struct Button {
     onclick: Callback<MouseEvent>,
 }
 
-/// A button with that class and `data-testid`.
+/// Starts building a button with the given class and `data-testid`.
 pub fn button(class: impl Into<AttrValue>, test_id: impl Into<AttrValue>) -> Button {
     Button {
         class: class.into(),
@@ -39,7 +39,7 @@ impl Button {
         self
     }
 
-    /// The name for screen readers, if it is not the text.
+    /// Sets `aria-label`, for a button whose name for screen readers differs from its text.
     pub fn label(mut self, label: impl Into<AttrValue>) -> Self {
         self.label = Some(label.into());
         self
@@ -56,13 +56,13 @@ impl Button {
         self
     }
 
-    /// The button opens a menu. `is_open` is `None` if the page does not know the state of the menu.
+    /// Marks the button as opening a menu. `is_open` is `None` if the page does not know whether the menu is open.
     pub fn menu(mut self, is_open: Option<bool>) -> Self {
         (self.menu, self.expanded) = (true, is_open);
         self
     }
 
-    /// The button opens a panel that is folded away.
+    /// Marks the button as opening a panel that is now collapsed.
     pub fn folded(mut self) -> Self {
         self.expanded = Some(false);
         self
@@ -73,7 +73,7 @@ impl Button {
         self
     }
 
-    /// A picture that is saved as a file leaves it out.
+    /// Leaves the button out of pictures that are saved as files.
     pub fn screen_only(mut self) -> Self {
         self.screen_only = true;
         self

@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Each block is copied by itself, so that a cure and its undoing are never pasted together.
+/// Renders a code block with its own *Copy* button, so that a remedy and its rollback are never pasted together.
 pub fn code_block(text: &str) -> Html {
     html! { <CopiedCode key={text} text={text.to_owned()} /> }
 }

@@ -3,7 +3,7 @@
 use partitura_format::grouped;
 use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
-/// A cell in the making. Attributes that are not set are left out.
+/// A builder for a table cell. Attributes that are not set are left out.
 #[derive(Clone, PartialEq, Default)]
 #[must_use]
 pub struct TableCell {
@@ -26,7 +26,8 @@ impl TableCell {
         }
     }
 
-    /// Names its column in the head, and its row in the body. With a [span](Self::span), it names the rows below it.
+    /// Creates a heading cell, which labels a column in the table head or a row in the body. With a [span](Self::span),
+    /// it labels the rows below it.
     pub fn heading(content: impl Into<Html>) -> Self {
         Self {
             is_heading: true,
@@ -34,12 +35,12 @@ impl TableCell {
         }
     }
 
-    /// A number, grouped by thousands, in the fixed-width font.
+    /// Creates a cell that shows a number with thousands separators, in the fixed-width font.
     pub fn count(count: u64) -> Self {
         Self::new(grouped(count)).class("mono").exact(Some(count))
     }
 
-    /// Adds to its classes.
+    /// Adds CSS classes to the cell.
     pub fn class(mut self, class: impl Into<Classes>) -> Self {
         self.class.push(class);
         self
@@ -50,7 +51,7 @@ impl TableCell {
         self
     }
 
-    /// The name for screen readers, if it is not the text.
+    /// Sets `aria-label`, for a cell whose name for screen readers differs from its text.
     pub fn label(mut self, label: impl Into<AttrValue>) -> Self {
         self.label = Some(label.into());
         self
@@ -67,13 +68,13 @@ impl TableCell {
         self
     }
 
-    /// The number behind the text. Tests read it from `data-value`.
+    /// Sets the exact number that the text stands for. Tests read it from `data-value`.
     pub fn exact(mut self, value: Option<u64>) -> Self {
         self.exact = value;
         self
     }
 
-    /// The number of columns that it covers.
+    /// Sets the number of columns that the cell spans.
     pub fn span(mut self, columns: usize) -> Self {
         self.span = Some(columns);
         self
@@ -98,7 +99,7 @@ impl TableCell {
     }
 }
 
-/// A row of the body.
+/// A row of a table's body.
 #[derive(Clone, PartialEq, Default)]
 #[must_use]
 pub struct TableRow {
@@ -115,7 +116,7 @@ impl TableRow {
         }
     }
 
-    /// Adds to its classes.
+    /// Adds CSS classes to the row.
     pub fn class(mut self, class: impl Into<Classes>) -> Self {
         self.class.push(class);
         self
@@ -127,21 +128,21 @@ impl TableRow {
     }
 }
 
-/// A head of plain names.
+/// Creates a heading cell for each name.
 pub fn headings(names: impl IntoIterator<Item = &'static str>) -> Vec<TableCell> {
     names.into_iter().map(TableCell::heading).collect()
 }
 
 #[derive(PartialEq, Properties)]
 pub struct DataTableProps {
-    /// Empty for a table without a head.
+    /// The column headings. Empty for a table without a header row.
     #[prop_or_default]
     pub head: Vec<TableCell>,
-    /// Only screen readers get the head.
+    /// Whether the header row is visually hidden, and left for screen readers only.
     #[prop_or_default]
     pub hides_head: bool,
     pub rows: Vec<TableRow>,
-    /// Names on the left, numbers on the right, and a line above each row.
+    /// Whether the table has a line above each row, with names on the left and numbers on the right.
     #[prop_or_default]
     pub ruled: bool,
     #[prop_or_default]

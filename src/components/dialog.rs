@@ -6,19 +6,19 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct DialogProps {
     pub title: AttrValue,
-    /// Besides the class of all dialogs.
+    /// CSS classes to add to the one that all dialogs have.
     #[prop_or_default]
     pub class: Classes,
     /// The dialog's `data-testid`.
     #[prop_or_default]
     pub id: Option<AttrValue>,
-    /// The text of the button that closes it.
+    /// The text of the close button.
     #[prop_or("Close")]
     pub closing: &'static str,
-    /// Whether a click beside the dialog does nothing, because closing it would end some work.
+    /// Whether a click on the backdrop is ignored, because closing the dialog would cancel work in progress.
     #[prop_or_default]
     pub ignores_backdrop: bool,
-    /// Called after the button, Escape, or a click beside the dialog.
+    /// Called when the dialog is closed by its button, by Escape or by a click on the backdrop.
     pub on_close: Callback<()>,
     pub children: Html,
 }
@@ -29,15 +29,15 @@ pub fn Dialog(props: &DialogProps) -> Html {
     use_effect_with(dialog.clone(), |dialog| {
         let dialog = dialog.cast::<HtmlDialogElement>();
         let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
-        // Only a dialog that is closed returns the focus to where it was.
+        // The browser restores the previous focus only if the dialog is closed, not if it is just removed.
         move || dialog.iter().for_each(HtmlDialogElement::close)
     });
     let close = Callback::from({
         let dialog = dialog.clone();
         move |()| dialog.cast().iter().for_each(HtmlDialogElement::close)
     });
-    // The backdrop belongs to the dialog itself; what is in it are its children. A selection of text that ends on the
-    // backdrop is a click on it, too, so the press decides.
+    // An event on the backdrop targets the dialog element itself, and one on the content targets a child. A text
+    // selection that ends on the backdrop also fires a click, so the target of `pointerdown` decides.
     let is_backdrop_pressed = use_mut_ref(|| false);
     let onpointerdown = {
         let (dialog, is_pressed, closes) = (dialog.clone(), is_backdrop_pressed.clone(), !props.ignores_backdrop);

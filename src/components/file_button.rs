@@ -1,4 +1,4 @@
-//! A button that asks for files.
+//! A button that opens the file chooser.
 
 use web_sys::{File, FileList, HtmlInputElement};
 use yew::prelude::*;
@@ -7,7 +7,7 @@ pub fn file_button(text: &'static str, multiple: bool, on_files: &Callback<Vec<F
     let onchange = on_files.reform(|event: Event| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
         let files = listed(field.files());
-        // The same file may be chosen again.
+        // Clears the input, so that the same file can be chosen again.
         field.set_value("");
         files
     });

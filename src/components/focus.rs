@@ -4,7 +4,7 @@ use crate::browser::focus_in_place;
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
 
-/// The next Tab leads into the open view.
+/// Focuses the open view, so that the next Tab moves into it.
 pub fn focus_stage() {
     if let Ok(Some(view)) = document().query_selector(".place-stage, .keys-view") {
         focus_in_place(view.unchecked_ref());

@@ -12,15 +12,15 @@ pub struct FieldProps {
     /// Called when the person leaves the field after a change.
     #[prop_or_default]
     pub on_change: Callback<()>,
-    /// The field's `data-field`, by which it can be found.
+    /// The `data-field` attribute, by which code can look the field up.
     #[prop_or_default]
     pub name: Option<AttrValue>,
     #[prop_or_default]
     pub placeholder: Option<&'static str>,
-    /// A text field with this many lines.
+    /// The number of lines of a text area. `None` gives a single-line field.
     #[prop_or_default]
     pub rows: Option<u8>,
-    /// In characters.
+    /// The maximum length of the text, in characters.
     #[prop_or_default]
     pub max_length: Option<usize>,
     /// Whether a number may have decimals.
@@ -66,7 +66,8 @@ pub fn TextField(props: &FieldProps) -> Html {
     labelled(&props.label, control)
 }
 
-/// A field for a number from 0. It keeps the person's spelling, or `1.0` would become `1` on the way to `1.05`.
+/// A field for a non-negative number. It keeps the text as typed, or `1.0` would become `1` while the user types
+/// `1.05`.
 #[partitura_component::component]
 pub fn NumberField(props: &FieldProps) -> Html {
     let typed = use_state(String::new);
@@ -106,7 +107,7 @@ pub struct SelectProps {
     pub options: Vec<(String, String)>,
     pub value: AttrValue,
     pub on_choose: Callback<String>,
-    /// The list's `data-field`, by which it can be found.
+    /// The `data-field` attribute, by which code can look the list up.
     #[prop_or_default]
     pub name: Option<AttrValue>,
 }

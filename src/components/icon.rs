@@ -3,7 +3,8 @@
 use yew::{Html, html};
 
 partitura_format::table! {
-    /// An icon, as lines and filled shapes. It always has a word, a title or a label beside it.
+    /// An icon, as SVG paths for its lines and its filled shapes. An icon is always used with a text, a tooltip or a
+    /// label.
     pub enum Icon: (&'static str, &'static str) {
         Alert = ("M8 2.2 14.6 13.6H1.4ZM8 6.4V9.6M8 11.5V11.7", ""),
         Beside = ("M2 3H6.8V13H2ZM9.2 3H14V13H9.2Z", ""),

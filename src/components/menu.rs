@@ -89,7 +89,7 @@ impl Component for MenuPart {
     }
 }
 
-/// Puts the menu at that place, or as near to it as the window allows.
+/// Positions the menu at the given point, or as near to it as the window allows.
 fn keep_inside(list: &HtmlElement, (x, y): (f64, f64)) {
     let (width, height) = window_size();
     for (side, at, own, space) in [
@@ -144,7 +144,7 @@ impl MenuPart {
     fn on_key(&self, props: &MenuProps) -> Callback<KeyboardEvent> {
         let (list, on_close) = (self.list.clone(), props.on_close.clone());
         Callback::from(move |event: KeyboardEvent| {
-            // An open menu keeps its key presses from the shortcuts of the page.
+            // Key presses in an open menu must not trigger the shortcuts of the page.
             event.stop_propagation();
             let Some(list) = list.cast::<Element>() else { return };
             let entries = entries(&list);

@@ -6,7 +6,7 @@ use yew::{AttrValue, Html, Properties, classes, html};
 
 #[derive(PartialEq)]
 pub enum MetricValue {
-    /// The count is grouped by thousands. Tests read the exact number from `data-value`.
+    /// A count, shown with thousands separators. Tests read the exact number from `data-value`.
     Count(u64),
     Text(String),
 }
@@ -28,15 +28,15 @@ pub enum MetricForm {
     /// An entry of a `<dl>`.
     #[default]
     Listed,
-    /// In a line, the name first: `lag 412`.
+    /// Inline, with the name first: `lag 412`.
     NameFirst,
-    /// In a line, the value first: `20 waiting`.
+    /// Inline, with the value first: `20 waiting`.
     ValueFirst,
 }
 
 #[derive(PartialEq, Properties)]
 pub struct MetricProps {
-    /// `None` in a table, whose headings name the value.
+    /// The name of the metric. `None` in a table, whose headings name the value.
     #[prop_or_default]
     pub name: Option<AttrValue>,
     pub value: MetricValue,
@@ -45,10 +45,10 @@ pub struct MetricProps {
     pub note: Option<AttrValue>,
     #[prop_or_default]
     pub form: MetricForm,
-    /// The value is a cost, or bad news.
+    /// Whether the value is styled as a warning, because it is a cost or bad news.
     #[prop_or_default]
     pub warns: bool,
-    /// The value is in the fixed-width font.
+    /// Whether the value uses the fixed-width font.
     #[prop_or_default]
     pub mono: bool,
     #[prop_or_default]
@@ -61,7 +61,7 @@ pub struct MetricProps {
     pub value_id: Option<AttrValue>,
 }
 
-/// The styles of its place arrange its parts, and give them their sizes.
+/// Renders a value with its name. The CSS of the container arranges and sizes the parts.
 #[partitura_component::component]
 pub fn Metric(props: &MetricProps) -> Html {
     let [whole_tag, name_tag, value_tag, note_tag] = match props.form {

@@ -1,5 +1,5 @@
-//! What all parts of the page share. A record, a process's state, a metric, a table and a band are each drawn by one
-//! component here. Their styles are in `static/css/components.css` and `static/css/record-chip.css`.
+//! The UI components that the whole page shares. A record, a process's state, a metric, a table and a band are each
+//! drawn by one component here. Their styles are in `static/css/components.css` and `static/css/record-chip.css`.
 
 pub mod band;
 pub mod button;

@@ -1,4 +1,4 @@
-//! The state of a process, and the button that changes it. [`ProcessStatus`] has the words of both.
+//! The state of a process, and the button that changes it. [`ProcessStatus`] has the labels of both.
 
 use super::button::button;
 use partitura_engine::sim::Command;
@@ -8,12 +8,12 @@ use yew::{AttrValue, Callback, Html, Properties, classes, html};
 #[derive(PartialEq, Properties)]
 pub struct ProcessBadgeProps {
     pub status: ProcessStatus,
-    /// Says how a process has ended: `crashed` instead of `down`.
+    /// Whether the badge says how the process ended: `crashed` instead of `down`.
     #[prop_or_default]
     pub detailed: bool,
 }
 
-/// The state in a word or two, in its colour.
+/// A coloured badge that names the state of a process.
 #[partitura_component::component]
 pub fn ProcessBadge(&ProcessBadgeProps { status, detailed }: &ProcessBadgeProps) -> Html {
     let words = if detailed {
@@ -27,7 +27,7 @@ pub fn ProcessBadge(&ProcessBadgeProps { status, detailed }: &ProcessBadgeProps)
 #[derive(PartialEq, Properties)]
 pub struct ProcessButtonProps {
     pub switch: ProcessSwitch,
-    /// The name for screen readers, which says whose button it is.
+    /// The button's name for screen readers, which says which process it controls.
     pub label: AttrValue,
     /// The kind of button: `quiet` or `ghost`.
     pub class: AttrValue,

@@ -8,20 +8,21 @@ use yew::{AttrValue, Html, Properties, classes, html};
 #[derive(PartialEq, Properties)]
 pub struct RecordChipProps {
     pub mark: KeyMark,
-    /// A dot beside a line of text. Otherwise it is a tile in a row of records.
+    /// Whether the chip is a dot beside a line of text, instead of a tile in a row of records.
     #[prop_or_default]
     pub round: bool,
-    /// Hides it from screen readers, because the text beside it names the record.
+    /// Whether the chip is hidden from screen readers, because the text beside it names the record.
     #[prop_or_default]
     pub decorative: bool,
     #[prop_or_default]
     pub title: Option<AttrValue>,
-    /// A word of the record's value. Only a place that has room for it shows it.
+    /// A word from the record's value. It is shown only where there is space for it.
     #[prop_or_default]
     pub value: Option<AttrValue>,
 }
 
-/// The styles of its place give it a size, and may add a ring for its state.
+/// Renders a record as the letters of its key on the key's colour. The CSS of the container sets the size, and may add
+/// a ring for the record's state.
 #[partitura_component::component]
 pub fn RecordChip(props: &RecordChipProps) -> Html {
     html! {

@@ -1,4 +1,4 @@
-//! Shapes as the SVG of the page.
+//! Renders shapes as SVG elements of the page.
 
 use crate::components::svg::px;
 use partitura_draw::{Ink, Outline, Paint, Shape};
@@ -8,7 +8,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct ShapesProps {
     pub shapes: Rc<[Shape]>,
-    /// For tests and for styles.
+    /// The `data-layer` attribute of the group, for tests and styles.
     pub name: AttrValue,
 }
 

@@ -4,7 +4,7 @@ use partitura_format::clock_s;
 use partitura_scene::status_line::StatusLine;
 use yew::{Html, classes, html};
 
-/// With `has_time`, it says when its event happened.
+/// Renders the status line. With `has_time`, it also shows the time of its event, or the latest event beside a symptom.
 pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
     html! {
         <>

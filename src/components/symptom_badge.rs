@@ -1,9 +1,9 @@
-//! What is wrong, on the thing that it is about. [`SymptomMark`] has the words.
+//! A badge that shows a symptom on the affected element. [`SymptomMark`] has its text.
 
 use partitura_scene::symptom_marks::SymptomMark;
 use yew::{Html, classes, html};
 
-/// A sign and a few words, in red or amber; nothing without a mark.
+/// Renders a symptom as a symbol and a short label, in red or amber. Renders nothing for `None`.
 pub fn symptom_badge(mark: Option<&SymptomMark>) -> Html {
     let Some(mark) = mark else { return Html::default() };
     html! {

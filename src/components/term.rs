@@ -9,10 +9,10 @@ pub struct TermProps {
     pub word: String,
     pub title: String,
     pub meaning: String,
-    /// Whether it is a name in Kafka's code.
+    /// Whether the term is an identifier from Kafka's code.
     #[prop_or_default]
     pub code: bool,
-    /// The link to the step of a lesson that shows it.
+    /// The link to a lesson step that demonstrates the term.
     #[prop_or_default]
     pub moment: Option<String>,
 }
@@ -23,10 +23,10 @@ pub enum TermMsg {
 }
 
 pub struct Term {
-    /// The word with its explanation.
+    /// The element that contains both the term and its tooltip.
     whole: NodeRef,
     word: NodeRef,
-    /// The place of the explanation, while it is shown.
+    /// The position of the tooltip, while it is shown.
     place: Option<Place>,
     id: String,
 }
@@ -34,12 +34,12 @@ pub struct Term {
 #[derive(Clone, Copy)]
 struct Place {
     left: f64,
-    /// The distance to the top of the window, or to its bottom if the explanation is above the word.
+    /// The distance in pixels to the top of the window, or to its bottom if the tooltip is above the term.
     edge: f64,
     above: bool,
 }
 
-/// Width of the explanation.
+/// The width of the tooltip, in pixels.
 const WIDTH: f64 = 288.0;
 const MARGIN: f64 = 12.0;
 
@@ -106,7 +106,7 @@ impl Component for Term {
                 if let Some(place) = self.place {
                     <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={place.style()}>
                         <strong>{ props.title.clone() }</strong>{ " " }{ props.meaning.clone() }
-                        // A new tab keeps the reader's place in this lesson.
+                        // The link opens a new tab, so that the reader's position in this lesson is kept.
                         if let Some(moment) = &props.moment {
                             <a href={moment.clone()} target="_blank" onmousedown={|event: MouseEvent| event.prevent_default()}>{ "See it happen, in a new tab" }</a>
                         }
@@ -124,7 +124,7 @@ impl Place {
     }
 }
 
-/// Below the word, or above it in the lower part of the window, and always inside of the window.
+/// Positions the tooltip inside the window: below the term, or above it if the term is in the lower part of the window.
 fn place_beside(word: &Element) -> Option<Place> {
     let window = gloo::utils::window();
     let width = window.inner_width().ok()?.as_f64()?;

@@ -11,7 +11,7 @@ use yewdux::{Store, use_store};
 const STORED_AS: &str = "partitura.theme";
 
 partitura_format::table! {
-    /// The choice of the person, with its name and its icon.
+    /// The theme that the user has chosen, with its name and icon.
     #[derive(Default)]
     pub enum Theme: (&'static str, Icon) {
         #[default]
@@ -34,7 +34,7 @@ impl Store for Theme {
 #[derive(PartialEq, Properties)]
 pub struct ThemeButtonProps {
     pub class: &'static str,
-    /// Called when the page has the new theme.
+    /// Called after the new theme has been applied.
     pub on_change: Callback<()>,
 }
 
@@ -65,7 +65,7 @@ pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
 }
 
 impl Theme {
-    /// The last choice. Without one, the theme of the system.
+    /// Returns the stored theme, or `System` if none is stored.
     pub fn stored() -> Self {
         let stored = storage().and_then(|storage| storage.get_item(STORED_AS).ok().flatten());
         // Older versions stored the name in quotes.
@@ -87,8 +87,8 @@ impl Theme {
         self.row().0
     }
 
-    /// The next choice of the button: from the theme of the system to the opposite, so that the page changes visibly, then
-    /// to the other one, and back to the system.
+    /// Returns the theme that the button switches to. The cycle is `System`, the opposite of the system's theme (so
+    /// that the page changes visibly), then the same as the system's.
     pub fn next(self) -> Self {
         let (as_system, opposite) = if system_is_dark() {
             (Theme::Dark, Theme::Light)
@@ -114,7 +114,7 @@ impl Theme {
     }
 }
 
-/// Dark is also the default without a preference of the system.
+/// Whether the system prefers a dark theme, or has no preference.
 fn system_is_dark() -> bool {
     !system_is_light().is_some_and(|query| query.matches())
 }

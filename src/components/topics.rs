@@ -1,4 +1,4 @@
-//! The topics of a run: the bar above the picture, and whose settings the panel shows.
+//! The bar of topic buttons above the picture, and the note on which topic and group the settings panel edits.
 
 use crate::components::button::button;
 use crate::components::form::SelectField;
@@ -12,8 +12,8 @@ use partitura_scene::topic_bar::{TopicBar, TopicEntry};
 use yew::html;
 use yew::prelude::*;
 
-/// A button for each topic, which says how it is doing, and a list of those without space. Nothing if the run has one
-/// topic.
+/// Renders a button with the status of each topic, and a drop-down list of the topics that do not fit. Renders nothing
+/// if the run has only one topic.
 pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Html {
     if run.world().setup().topics.len() == 1 {
         return Html::default();
@@ -57,7 +57,7 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
     }
 }
 
-/// Says whose settings the panel shows, if that is not obvious.
+/// Renders a note on which topic and group the shown settings belong to, unless that is obvious.
 pub fn owners(values: &Values) -> Html {
     let text = match (&values.topic, &values.group) {
         (Some(topic), Some(group)) => {

@@ -1,4 +1,4 @@
-//! The controls of time: restart, play, step, speed, and the clock of the run.
+//! The playback controls: restart, play, step, speed, and the clock of the run.
 
 use super::button::button;
 use super::icon::{Icon, sign};
@@ -12,7 +12,7 @@ use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 /// The frame loop writes the virtual time into these nodes.
 #[derive(Default, Clone, PartialEq, yewdux::Store)]
 pub struct ClockNodes {
-    /// Up to the milliseconds.
+    /// The node that shows the time to the millisecond.
     pub moment: NodeRef,
     pub micros: NodeRef,
 }
@@ -64,14 +64,14 @@ pub fn play(playing: bool, on_intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The stops that are written under the slider.
+/// The stops of the speed slider that have a label below them.
 const WRITTEN: [usize; 5] = [0, 3, 6, 9, 13];
 
 fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
     let last = speed::LAST;
     let on_input = on_intent.reform(|event: InputEvent| {
         let notch = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-        // A cast of a float stops at 0, also for NaN.
+        // Casting a float to `usize` saturates, so a negative number or NaN becomes 0.
         Intent::Speed(speed::at_notch(notch as usize))
     });
     let notch = speed::notch(now);

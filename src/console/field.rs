@@ -7,7 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
-/// Reads and writes the field. The browser keeps its text, because completing and pasting depend on its cursor.
+/// A handle to read and write the console's input field. The text lives in the DOM, because completion and pasting
+/// depend on the cursor.
 #[derive(Clone, Default, PartialEq)]
 pub struct FieldHandle(NodeRef);
 
@@ -93,13 +94,14 @@ pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProp
     }
 }
 
-/// The message of a key; `None` if the key is the browser's. Ctrl-C also drops the typed line.
+/// Translates a key press into a message, or returns `None` to leave the key to the browser. Ctrl-C also clears the
+/// typed line.
 fn take_key(event: &KeyboardEvent, prompt: Prompt, field: &FieldHandle) -> Option<ConsoleMsg> {
     if event.is_composing() {
         return None;
     }
     Some(match (event.ctrl_key(), event.key().as_str()) {
-        // With a selection, it copies.
+        // If text is selected, Ctrl-C is left to the browser, which copies it.
         (true, "c" | "C") if field.selection().is_none_or(|(start, end)| start == end) => {
             field.set_line("", "");
             ConsoleMsg::Interrupt

@@ -21,11 +21,11 @@ use yewdux::prelude::*;
 #[derive(Default, Clone, PartialEq, Store)]
 struct ConsoleSwitch {
     is_open: bool,
-    /// Counts the requests to open it. Each one moves the focus to the field.
+    /// The number of requests to open the console. Each one moves the focus to the input field.
     openings: u64,
 }
 
-/// Opens the console. A cluster behind a terminal runs in real time.
+/// Opens the console, and plays the run at real-time speed, as a cluster behind a terminal would run.
 pub fn open(context: &RunContext) {
     context.change(|page| {
         page.open_lab();
@@ -39,7 +39,7 @@ pub fn open(context: &RunContext) {
     });
 }
 
-/// The console is always there, so that its output, its files and its history outlast *Close*.
+/// The console. It stays mounted while closed, so that its output, files and history survive *Close*.
 #[partitura_component::component]
 pub fn Console() -> Html {
     let context = use_run(Pace::Controls);
@@ -95,7 +95,8 @@ pub fn Console() -> Html {
     }
 }
 
-/// Opens the console once the run of its address is on the screen. The address then becomes the link of that run.
+/// Opens the console if the URL is `#console`, once its run is on the screen. The URL is then replaced by the link of
+/// that run.
 #[hook]
 fn use_console_address(context: &RunContext) {
     let (opened_runs, context) = (context.read().counts.subjects, context.clone());

@@ -1,4 +1,4 @@
-//! What the commands have printed.
+//! Renders the output of the console's commands.
 
 use partitura_console::{OutputKind, OutputPart, Stream};
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! What the console knows, and what each message does to it.
+//! The state of the console, and how each message updates it.
 
 use super::ConsoleSwitch;
 use super::field::FieldHandle;
@@ -15,28 +15,28 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::NodeRef;
 
-/// New output scrolls the screen unless the person has scrolled further up than this.
+/// New output scrolls the console to the end, unless the user has scrolled up by at least this distance.
 const NEAR_THE_END_PX: i32 = 40;
 
 pub enum ConsoleMsg {
-    /// The console is on the screen, because the person has asked for it.
+    /// The user has opened the console, and it is now on the screen.
     Opened,
     /// The console was drawn, and the run may have advanced.
     Drawn,
     Enter,
-    /// A text with line ends. Its whole lines are run.
+    /// Pasted text that contains newlines. Its complete lines are executed.
     Paste(String),
-    /// Tab.
+    /// Completes the word at the cursor (Tab).
     Complete,
-    /// ↑.
+    /// Recalls the previous line of the history (↑).
     Earlier,
-    /// ↓.
+    /// Recalls the next line of the history (↓).
     Later,
-    /// Ctrl-C.
+    /// Interrupts the running command (Ctrl-C).
     Interrupt,
-    /// Ctrl-D.
+    /// Ends the input of the running command (Ctrl-D).
     EndInput,
-    /// Ctrl-L.
+    /// Clears the output (Ctrl-L).
     Clear,
     /// Puts this line into the field.
     Example(String),
@@ -54,14 +54,14 @@ pub struct ConsoleState {
     pub field: FieldHandle,
     /// The element that scrolls.
     pub screen: NodeRef,
-    /// What the field had when the console was closed.
+    /// The text that was in the input field when the console was closed.
     unsent: String,
     /// Whether the screen scrolls to its end when it is drawn next.
     wants_end: bool,
 }
 
 impl ConsoleState {
-    /// Returns whether the console has to be drawn again.
+    /// Handles a message. Returns whether the console has to be rendered again.
     pub fn update(&mut self, msg: ConsoleMsg, context: &RunContext) -> bool {
         let (window, field) = (&mut self.console.window, self.field.clone());
         match msg {
@@ -149,7 +149,7 @@ impl ConsoleState {
         if context.dispatch::<ConsoleSwitch>().get().is_open {
             self.field.focus();
         }
-        // A command that waits needs the time of the run.
+        // A command that is waiting can only finish if simulated time advances.
         if self.console.window.terminal.is_busy() {
             context.change(PageState::play);
         }
@@ -167,7 +167,7 @@ impl ConsoleState {
         has_printed
     }
 
-    /// Returns whether the terminal has printed.
+    /// Lets the terminal work on the run, and applies its effects to the page. Returns whether it has printed anything.
     fn poll(&mut self, context: &RunContext) -> bool {
         context.advance(|page| {
             if page.layout.is_at_start {
@@ -191,7 +191,7 @@ impl ConsoleState {
     }
 }
 
-/// The whole address of a link, or a sentence on why it has none.
+/// Returns the full URL of a link, or a message that says why there is none.
 fn address_of(link: &Link) -> Result<String, String> {
     let fragment = link.to_fragment().map_err(|why| format!("There is no link: {why}."))?;
     Ok(format!("{}#{fragment}", home()))

@@ -1,4 +1,4 @@
-//! The address bar: its fragment holds the run.
+//! Reads and writes the address bar. The URL fragment encodes the run.
 
 use super::{Problems, SitePage, article};
 use crate::browser::{file_text, home, prefers_stillness};
@@ -18,7 +18,7 @@ use wasm_bindgen::JsValue;
 
 #[derive(Default)]
 pub(super) struct Opened {
-    /// `None` if no run could be opened, and the one before stays.
+    /// The opened run. `None` if the link could not be opened, and the previous run stays.
     pub(super) playback: Option<Playback>,
     pub(super) problems: Option<Problems>,
     pub(super) place: PagePlace,
@@ -40,26 +40,26 @@ pub(super) fn site_page() -> Option<SitePage> {
         .or(PathPage::parse(&fragment).map(SitePage::Path))
 }
 
-/// Whether the address asks for the calculator in front of the start page.
+/// Whether the URL is `#calculator`, which opens the sizing calculator over the start page.
 pub fn is_calculator() -> bool {
     fragment() == "#calculator"
 }
 
-/// Takes the calculator out of the address, so that its link can open it again.
+/// Removes `#calculator` from the URL, so that a link to it can open the calculator again.
 pub fn leave_calculator() {
     if is_calculator() {
         replace("#");
     }
 }
 
-/// Opens the page with that fragment. It replaces the open address, so that Back skips that one.
+/// Navigates to `fragment`, replacing the current history entry so that Back skips it.
 pub fn redirect(fragment: &str) {
     let location = gloo::utils::window().location();
     let here = location.href().unwrap_or_default();
     let _ = location.replace(&format!("{}{fragment}", here.split('#').next().unwrap_or_default()));
 }
 
-/// Opens the page with that fragment, so that the browser can go back.
+/// Navigates to `fragment`, adding a history entry.
 pub fn open_fragment(fragment: &str) {
     let _ = gloo::utils::window().location().set_hash(fragment);
 }
@@ -74,7 +74,7 @@ pub fn is_live() -> bool {
     fragment().split(';').next() == Some("#live")
 }
 
-/// What a server wants from a page on another machine.
+/// Returns the access token in the URL, which a server requires from a page on another machine.
 pub fn live_token() -> Option<String> {
     fragment()
         .split(';')
@@ -85,18 +85,18 @@ pub fn live_token() -> Option<String> {
 /// The link of the run that the address names.
 fn run_fragment() -> String {
     if is_console() {
-        // At 3 s its brokers have started.
+        // After 3 s of the run, the brokers have started.
         format!("#v1;scenario={EMPTY};at=3")
     } else if is_live() {
-        // It stands still, out of sight, until the server's run takes its place.
+        // A placeholder run, which stays paused and hidden until the server's run replaces it.
         format!("#v1;scenario={EMPTY};at=0;room=system")
     } else {
         fragment()
     }
 }
 
-/// The scenario that the address needs. Its file has to be loaded ([`load_lesson`]) before anything else here
-/// is called.
+/// Returns the id of the scenario that the URL needs. Load its file with [`load_lesson`] before calling anything else
+/// in this module.
 pub fn scenario() -> &'static str {
     if is_start() {
         live::LESSON
@@ -120,8 +120,8 @@ fn built_in(id: &str) -> Scenario {
     Scenario::built_in(id).expect("invariant scenario-is-valid: the scenario of the address is there")
 }
 
-/// Opens the link in the address bar. If it cannot be played, the open run stays; `is_first` means that there is none,
-/// and the plain scenario is shown.
+/// Opens the link in the address bar. If it cannot be played, the open run stays. With `is_first` there is no open run
+/// yet, so the unchanged scenario is the fallback.
 pub(super) fn open(is_first: bool) -> Opened {
     let otherwise = if is_first {
         "the lesson is shown as it comes."
@@ -165,12 +165,12 @@ pub(super) fn open(is_first: bool) -> Opened {
     }
 }
 
-/// The run of a link, with the one beside it.
+/// Builds the playback of a link, including the compared run if the link has one.
 fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
     let mut playback =
         Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us).with_control(link.control);
     if link.origin.is_some() && playback.step().is_none() {
-        // No step chooses a speed, and the events of a task are seconds away.
+        // There is no lesson step to set the speed, and the events of a task are seconds away.
         playback.execute(Intent::Speed(Speed::Permille(1_000)));
     }
     if link.selection != Selection::default() {
@@ -185,7 +185,7 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
     Ok(playback)
 }
 
-/// What a link to a lesson that is gone has lost.
+/// Returns the notice for a link to a removed lesson, which says what the link has lost.
 fn merged(fragment: &str) -> Option<Problems> {
     Some(Problems {
         title: MovedLink::TITLE.to_owned(),
@@ -202,8 +202,8 @@ fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
     }
 }
 
-/// Writes a link into the address bar. A run that fits in no link removes the old one, which would open another run.
-/// Sharing such a run says why it has no link.
+/// Writes a link into the address bar. If the run does not fit in a link, the stale link is removed, because it would
+/// open another run. The dialog *Share* then explains why there is no link.
 pub(super) fn write(link: &Link) {
     let wanted = link.to_fragment().map(|fragment| format!("#{fragment}"));
     if wanted.as_ref().is_ok_and(|wanted| *wanted == fragment()) {
@@ -217,8 +217,8 @@ fn replace(address: &str) {
     let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(address));
 }
 
-/// Replaces the folder of an article by the one that fits the fragment now, so that a copied address shows no other
-/// lesson first. The page of an article has no start page, so that one is loaded.
+/// Updates an article's URL path to match the current fragment, so that a copied URL does not show another lesson
+/// first. If the start page is needed, reloads, because the HTML of an article does not contain it.
 pub(super) fn follow_with_folder() {
     let (document, before) = (gloo::utils::document(), article::own_fragment());
     if before.is_some() && !is_embedded() {
@@ -259,7 +259,7 @@ pub fn push(address: &str) {
     let _ = gloo::utils::history().push_state_with_url(&JsValue::NULL, "", Some(address));
 }
 
-/// Opens a lesson by its address, so that the browser can go back. Returns `false` if the address has it already.
+/// Navigates to a lesson, adding a history entry. Returns `false` if the URL already has that fragment.
 pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
     let path = if before_interview { ";path=interview" } else { "" };
     let wanted = match scenario {
@@ -274,7 +274,8 @@ pub(super) fn path() -> String {
     gloo::utils::window().location().pathname().unwrap_or_default()
 }
 
-/// With its `#`, or empty. The address of an article needs none.
+/// Returns the URL fragment with its `#`, or an empty string. If the URL of an article has no fragment, returns the one
+/// that its path implies.
 pub fn fragment() -> String {
     let location = gloo::utils::window().location();
     match location.hash().unwrap_or_default() {

@@ -1,7 +1,8 @@
-//! The addresses of articles. An article is a lesson or a chapter as a page of plain HTML, which can be read while the
-//! app loads. `src/articles` writes them.
+//! The URLs of articles. An article is a lesson or a chapter as a page of plain HTML, which can be read while the app
+//! loads. `src/articles` writes them.
 //!
-//! **Invariant:** the fragment alone says what is open. A folder in front of it only makes the first visit fast.
+//! **Invariant:** the URL fragment alone determines what is open. The path in front of it only speeds up the first
+//! visit.
 
 use super::address::has_lesson;
 use crate::browser::{has_articles, home};
@@ -11,27 +12,28 @@ use partitura_library::lesson_address;
 use partitura_run::link::Link;
 use web_sys::Element;
 
-/// The article that came with the page, until the app has taken its place.
+/// Returns the article element that came with the page, or `None` if there is none or the app has replaced it.
 pub fn element() -> Option<Element> {
     document().get_element_by_id("article")
 }
 
-/// The folder of the article that shows what a fragment opens, such as `lessons/world-cup/`. The fragment has its `#`.
+/// Returns the folder of the article for `fragment`, such as `lessons/world-cup/`, or `None` if there is no such
+/// article. `fragment` includes its `#`.
 pub fn folder_of(fragment: &str) -> Option<String> {
     match HandbookAddress::parse(fragment) {
         Some(HandbookAddress { chapter, .. }) if chapter.is_empty() => Some("handbook/".to_owned()),
         Some(HandbookAddress { chapter, .. }) => Chapter::path(&chapter).map(|_| format!("handbook/{chapter}/")),
-        // A link with a file of its own names a lesson that may not be loaded.
+        // A link that embeds its own file can name a lesson that is not loaded.
         None if fragment.starts_with("#v1") && has_lesson(Link::scenario_of(fragment)) => {
             let link = Link::parse(fragment).0;
-            // Only the app keeps the order and the guesses of a path.
+            // A lesson on a study path needs the app, which alone tracks the order of the lessons and the guesses.
             (link.is_plain_lesson() && link.path.is_none()).then(|| format!("lessons/{}/", link.scenario))
         }
         None => None,
     }
 }
 
-/// What the folder in the address bar opens without a fragment. `None` if it is not that of an article.
+/// Returns the fragment that the current URL path implies, or `None` if the path is not the folder of an article.
 pub(super) fn own_fragment() -> Option<String> {
     let address = window().location().href().ok()?;
     let path = address.split(['?', '#']).next()?.strip_prefix(&site())?;
@@ -43,7 +45,7 @@ pub(super) fn own_fragment() -> Option<String> {
     }
 }
 
-/// The whole address that opens a fragment the fastest.
+/// Returns the full URL that opens `fragment` fastest: through its article, if it has one.
 pub fn address_of(fragment: &str) -> String {
     let Some(folder) = folder_of(fragment).filter(|_| has_articles()) else {
         return home() + fragment;

@@ -13,9 +13,9 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::spawn_local;
 
-/// Most mistakes that are listed, so that the run below the banner stays visible.
+/// The maximum number of errors listed, so that the run below the banner stays visible.
 const MAX_MISTAKES: usize = 12;
-/// A larger file is no scenario.
+/// The maximum size of a scenario file.
 const MAX_BYTES: f64 = 1_000_000.0;
 
 /// The id of the hidden field that asks for a file.
@@ -25,7 +25,7 @@ pub const FIELD: &str = "file-field";
 pub fn ask() {
     let field = gloo::utils::document().get_element_by_id(FIELD);
     if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
-        // The same file may be chosen again, after it was changed.
+        // Clears the input, so that the same file can be chosen again after it was edited.
         field.set_value("");
         field.click();
     }
@@ -71,12 +71,12 @@ impl RunContext {
     }
 }
 
-/// Gives a lesson to the person, as a download.
+/// Downloads a draft as a lesson file.
 pub fn save_lesson(draft: &Draft) {
     save(&draft.file_name(), "application/toml", draft.file().as_str());
 }
 
-/// The text of a chosen file, or why it is no lesson.
+/// Reads the text of a chosen file. Fails if the file is unreadable or too large for a scenario.
 pub async fn text_of(file: &File) -> Result<String, String> {
     if file.size() > MAX_BYTES {
         return Err("it is too large for a scenario".to_owned());
@@ -103,7 +103,7 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
     Ok((run, Rc::new(origin)))
 }
 
-/// The mistakes in a file, with their places.
+/// Formats the errors in a file, each with its line and column.
 fn mistakes(errors: &ScenarioErrors) -> Vec<String> {
     let line = |e: &ScenarioError| format!("line {}, column {}: {}", e.line, e.column, e.message);
     let mut lines: Vec<String> = errors.iter().take(MAX_MISTAKES).map(line).collect();

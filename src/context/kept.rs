@@ -1,4 +1,5 @@
-//! What this browser keeps for the next visit, as JSON. Without a storage, it lasts until the page is closed.
+//! Values that are persisted as JSON in the browser's local storage. If storage is unavailable, they last until the
+//! page is closed.
 
 use super::RunContext;
 use crate::browser::storage;
@@ -9,11 +10,11 @@ use serde::de::DeserializeOwned;
 use yewdux::{Context, Dispatch, Store};
 
 pub trait Keep: Clone + Default + PartialEq + Serialize + DeserializeOwned + 'static {
-    /// The value's name in the storage.
+    /// The key of the value in local storage.
     const KEY: &'static str;
 }
 
-/// A store that follows the changes of other tabs.
+/// A store for a value that is persisted in local storage. It picks up changes made by other tabs.
 #[derive(Clone, PartialEq)]
 pub struct Kept<T>(pub T);
 
@@ -41,7 +42,7 @@ impl<T: Keep> Store for Kept<T> {
 }
 
 impl RunContext {
-    /// Changes what is kept.
+    /// Changes a persisted value, and writes it to local storage if it has changed.
     pub fn keep<T: Keep>(&self, change: impl FnOnce(&mut T)) {
         let store = self.dispatch::<Kept<T>>();
         let before = store.get();

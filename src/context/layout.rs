@@ -1,4 +1,5 @@
-//! What is open on the page. The link, the lesson and several components decide this together.
+//! The layout state of the page: which view, panels and menu are open. The link, the lesson and several components all
+//! change it.
 
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordPlace;
@@ -14,39 +15,39 @@ use partitura_scene::views::log::OpenedReplica;
 
 #[derive(Default)]
 pub struct PageLayout {
-    /// The real records whose content is shown: those with the clicked name, one in each topic.
+    /// The records from real clients whose content is shown: the clicked record, once for each topic that has it.
     pub real_records: Vec<RealRecordPlace>,
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
-    /// The page that takes the place of the start page.
+    /// The page that is shown instead of the start page.
     pub(super) site_page: Option<SitePage>,
-    /// Whether everything can be changed, and not only a lesson is shown.
+    /// Whether the page is in lab mode, where everything can be changed, instead of showing just a lesson.
     pub is_lab: bool,
     /// Whether runs are shown as slides.
     pub is_presenting: bool,
-    /// Whether the ready class is presented.
+    /// Whether the ready-made class is being presented.
     pub(super) is_class: bool,
-    /// Whether the page is a part of another one. It then stays a slide, and remembers nothing.
+    /// Whether the page is embedded in another page. It is then always shown as a slide, and persists nothing.
     pub is_embedded: bool,
     /// Whether the editor is beside the run.
     pub is_editing: bool,
-    /// The page that has led to the run, and that it leads back to.
+    /// The page from which the run was opened, and to which it links back.
     pub path: Option<PathId>,
 
     pub view: ViewId,
     /// Whether a step of the lesson has opened the view.
     pub(super) is_view_led: bool,
-    /// The lesson's view, while its reader looks at another one.
+    /// The lesson's own view, remembered while the reader looks at another view.
     pub(super) lesson_view: Option<ViewId>,
-    /// The key whose way *Flow* and *Keys* show. Without one, *Keys* shows the hottest.
+    /// The record key whose route to a partition *Flow* and *Keys* show. If `None`, *Keys* shows the hottest key.
     pub key: Option<(String, KeyEncoding)>,
     /// Whether `key` came from the open step's input. If so, it is cleared when the step ends.
     pub(super) is_key_from_step: bool,
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
-    /// The copy whose files the view *Log* shows.
+    /// The replica whose files the view *Log* shows.
     pub copy: Option<OpenedReplica>,
-    /// The thing in the picture whose events are listed.
+    /// The selected element of the picture, whose events are listed.
     pub selected: Option<Target>,
 
     pub is_text_folded: bool,
@@ -54,17 +55,17 @@ pub struct PageLayout {
     /// Whether the seed, the digest, the last event and the microseconds are shown.
     pub has_run_details: bool,
     pub tab: PanelTab,
-    /// The key whose records the lesson wants to have in *Read*, and a count of its wishes.
+    /// The key by which the lesson wants the tab *Read* filtered, and a counter that grows with each such request.
     pub read_key: (Option<KeyId>, u64),
-    /// Of two runs, the one that the panel shows.
+    /// The side whose run the panel shows in a comparison.
     pub side: Side,
     pub pane: Pane,
-    /// The open menu, and its place in the window.
+    /// The open menu, and its position in the window.
     pub menu: Option<(MenuOf, (f64, f64))>,
 }
 
 impl PageLayout {
-    /// What is shown instead of the start page.
+    /// Returns the page that is shown instead of the start page, if any.
     pub fn site_page(&self) -> Option<&SitePage> {
         self.site_page.as_ref().filter(|_| self.is_at_start)
     }
@@ -74,7 +75,7 @@ impl PageLayout {
         self.is_at_start && self.site_page.is_none()
     }
 
-    /// What is shown of the practice or the cheat sheet.
+    /// Returns the address of the open practice page or cheat sheet, if one is shown.
     pub fn practice(&self) -> Option<&PracticeAddress> {
         match self.site_page()? {
             SitePage::Practice(address) => Some(address),
@@ -87,7 +88,7 @@ impl PageLayout {
 pub enum SitePage {
     Practice(PracticeAddress),
     Handbook(HandbookAddress),
-    /// Of the path before an interview.
+    /// A page of the study plan for an interview.
     Path(PathPage),
     Class(ClassPage),
 }
@@ -105,7 +106,7 @@ partitura_format::table! {
 }
 
 partitura_format::table! {
-    /// What a narrow window shows of two runs, with its name.
+    /// The part of a comparison that a narrow window shows, with its name.
     #[derive(Default)]
     pub enum Pane: &'static str {
         #[default]
@@ -115,11 +116,11 @@ partitura_format::table! {
     }
 }
 
-/// What a menu is about.
+/// Identifies a menu: the context menu of an element of the picture, a submenu, or one of the page's own menus.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum MenuOf {
     Thing(Target),
-    /// A menu that an entry of another one opens.
+    /// A menu opened by an entry of another menu.
     Submenu(Submenu),
     Compare,
     Lessons,

@@ -1,5 +1,5 @@
-//! Fetches what there is to read beside the run: other lessons, the practice questions, and the handbook. Each error
-//! is a sentence for the visitor.
+//! Fetches the content that is loaded on demand: other lessons, the practice questions and the handbook. Each error is
+//! a message for the user.
 
 use futures::future::try_join_all;
 use partitura_lesson::Scenario;
@@ -16,7 +16,7 @@ async fn fetch(path: String) -> Result<String, String> {
     crate::browser::file_text(&path).await.ok_or_else(|| MISSING.to_owned())
 }
 
-/// The build reads the files of the project.
+/// Reads the file from the project directory. Used at build time, where there is no browser.
 #[cfg(not(target_arch = "wasm32"))]
 async fn fetch(path: String) -> Result<String, String> {
     let path = path.replace("handbook/", "docs/handbook/");
@@ -36,7 +36,7 @@ pub async fn questions() -> Result<QuestionBank, String> {
     QuestionBank::parse(&try_join_all(QuestionBank::paths().map(fetch)).await?)
 }
 
-/// The chapter with that id, or the contents for an empty one.
+/// Fetches the handbook chapter with that id, or the table of contents if `id` is empty.
 pub async fn chapter(id: &str) -> Result<Chapter, String> {
     let file = fetch(Chapter::path(id).ok_or(MISSING)?).await?;
     Chapter::parse(id, &file).ok_or_else(|| MISSING.to_owned())
@@ -52,15 +52,16 @@ pub async fn moments() -> Result<Moments, String> {
     Moments::parse(&fetch(Moments::PATH.to_owned()).await?)
 }
 
-/// How far something is that has to be fetched.
+/// The loading state of a fetched value.
 pub enum Loaded<T> {
     Waiting,
     Ready(Rc<T>),
-    /// With a sentence for the visitor, and a way to try again.
+    /// Loading has failed. Holds a message for the user and a callback that retries.
     Failed(AttrValue, Callback<()>),
 }
 
-/// Calls `load` once `is_needed`, and keeps the result. After a failure, the next need tries again.
+/// Calls `load` when `is_needed` becomes true, and caches the result. After a failure, retries the next time
+/// `is_needed` becomes true.
 #[hook]
 pub fn use_loaded<T, F, L>(is_needed: bool, load: L) -> Loaded<T>
 where

@@ -43,13 +43,13 @@ pub struct RunContext(Rc<Shared>);
 
 struct Shared {
     page: RefCell<PageState>,
-    /// Of each side, with the revision of its picture.
+    /// The cached `ShownRun` of each side, with the picture revision that it was built for.
     shown: RefCell<[(Option<u64>, Rc<ShownRun>); 2]>,
-    /// With the revision of the right picture.
+    /// The cached differences between the two runs, with the revision of the right picture that they were computed for.
     contrast: RefCell<Option<(u64, Contrast)>>,
-    /// The fragment that the page has opened or written last.
+    /// The URL fragment that the page last opened or wrote.
     fragment: RefCell<String>,
-    /// The path in front of that fragment.
+    /// The URL path that the page last opened or wrote.
     path: RefCell<String>,
     revisions: Dispatch<Revisions>,
 }
@@ -67,7 +67,8 @@ impl PartialEq for RunContext {
     }
 }
 
-/// Opens the run of the address, and gives it to its children. The file of its lesson must be loaded.
+/// Opens the run that the URL names, and provides it as a context to the children. The file of the run's lesson must
+/// already be loaded.
 #[partitura_component::component]
 pub fn RunProvider(props: &ChildrenProps) -> Html {
     let revisions = use_dispatch::<Revisions>();
@@ -90,15 +91,16 @@ pub fn RunProvider(props: &ChildrenProps) -> Html {
     }
 }
 
-/// Returns the run. The component is drawn again after each change, and at that pace while the run plays.
+/// Returns the run context. The calling component is rendered again after each change, and at `pace` while the run
+/// plays.
 #[hook]
 pub fn use_run(pace: Pace) -> RunContext {
     use_selector_with_deps(|revisions: &Revisions, pace| revisions.at(*pace), pace);
     use_context().expect("invariant run-is-provided: each component is inside RunProvider")
 }
 
-/// Returns what `draw` returns. During a seek it returns the last result instead, because the moments on the way belong
-/// to no story: a run that starts again has no topic at first.
+/// Returns the result of `draw`. During a seek, returns the previous result instead, because the intermediate states
+/// are misleading: a restarted run has no topic at first.
 #[hook]
 pub fn use_unless_seeking(playback: &Playback, draw: impl FnOnce() -> Html) -> Html {
     let last = use_mut_ref(Html::default);
@@ -125,7 +127,8 @@ impl RunContext {
         self.change(|_| {});
     }
 
-    /// Changes the state, and draws only the part that `step` returns. This is for what happens in each frame.
+    /// Changes the state, and redraws only the part of the page that `step` returns. Meant for updates that happen in
+    /// every frame.
     pub fn advance<R>(&self, step: impl FnOnce(&mut PageState) -> (R, Option<DuePart>)) -> R {
         let mut page = self.0.page.borrow_mut();
         let (result, due) = step(&mut page);
@@ -145,7 +148,7 @@ impl RunContext {
         self.change(|page| page.execute(intent));
     }
 
-    /// One side's run as its picture shows it. The right side is the left one unless two runs are compared.
+    /// Returns the run of one side as its picture shows it. Unless two runs are compared, both sides give the left run.
     pub fn shown(&self, side: Side) -> Rc<ShownRun> {
         let revision = Some(self.0.revisions.get().at(Pace::Picture(side)));
         let (made_at, shown) = &mut self.0.shown.borrow_mut()[side as usize];
@@ -155,7 +158,7 @@ impl RunContext {
         shown.clone()
     }
 
-    /// `None` unless two runs are compared.
+    /// Returns how the two compared runs differ, or `None` if there is no comparison.
     pub fn contrast(&self) -> Option<Contrast> {
         let page = self.read();
         let (left, right) = (page.playback.run(), page.playback.runs().right.as_ref()?);
@@ -170,12 +173,12 @@ impl RunContext {
         Some(contrast.clone())
     }
 
-    /// The way to a store, outside of a component.
+    /// Returns the `Dispatch` of a `yewdux` store, for use outside a component.
     pub fn dispatch<S: Store>(&self) -> Dispatch<S> {
         Dispatch::new(self.0.revisions.context())
     }
 
-    /// A callback that gets this context.
+    /// Creates a callback that passes this context to `handle`.
     pub fn callback<E>(&self, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let context = self.clone();
         Callback::from(move |event| handle(&context, event))
@@ -191,7 +194,7 @@ impl RunContext {
         self.callback(Self::execute)
     }
 
-    /// A callback of a picture. The panel shows the side that was clicked.
+    /// Creates a callback for the picture of `side`. It switches the panel to that side, then calls `handle`.
     pub fn callback_of<E>(&self, side: Side, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
         self.callback(move |context, event| {
             context.change(|page| page.layout.side = side);

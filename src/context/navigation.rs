@@ -14,7 +14,7 @@ impl RunContext {
     pub fn open_address(&self) {
         let scenario = address::scenario();
         if !address::has_lesson(scenario) {
-            // Until then, the address bar keeps its link.
+            // The address bar must keep its link until the lesson is loaded.
             self.change(|page| page.is_touched = false);
             let context = self.clone();
             return spawn_local(async move {
@@ -36,7 +36,7 @@ impl RunContext {
         self.report(opened.problems);
     }
 
-    /// The open run stays, and the address bar gets its link back.
+    /// Reports that a lesson could not be loaded. The open run stays, and its link is restored to the address bar.
     fn lesson_is_missing(&self) {
         self.take_address();
         self.change(|page| {
@@ -53,7 +53,7 @@ impl RunContext {
         ));
     }
 
-    /// Opens a built-in lesson, so that the browser can go back.
+    /// Opens a built-in lesson, adding a history entry.
     pub fn open_lesson(&self, id: &str) {
         let before_interview = self.read().layout.path == Some(PathId::Interview) && BEFORE_AN_INTERVIEW.contains(&id);
         if !address::go_to(id, before_interview) {
@@ -61,7 +61,7 @@ impl RunContext {
         }
     }
 
-    /// Opens the run of a file, or shows what is wrong with the file. `text` may be the reason why there is none.
+    /// Opens the run of a file, or shows what is wrong with the file. `text` is an `Err` if the file could not be read.
     pub fn open_file(&self, name: &str, text: Result<String, String>) {
         let (run, origin) = match files::open(name, text) {
             Ok(opened) => opened,
@@ -85,7 +85,8 @@ impl RunContext {
         );
     }
 
-    /// Writes the link of this moment into the address bar, unless that has a link which is not yet open.
+    /// Writes the link of the current moment into the address bar, unless the address bar has a link that has not been
+    /// opened yet.
     pub fn write_address(&self) {
         if *self.0.fragment.borrow() == address::fragment() && !address::is_live() {
             address::write(&self.read().link());
@@ -93,7 +94,8 @@ impl RunContext {
         }
     }
 
-    /// Opens the address if Back or Forward has led to another folder. A browser may then report no new fragment.
+    /// Opens the current URL if Back or Forward has changed its path. In that case a browser may not report a change of
+    /// the fragment.
     pub fn follow_history(&self) {
         if *self.0.path.borrow() != address::path() {
             self.open_address();

@@ -8,7 +8,7 @@ use yewdux::Store;
 #[derive(Default, Clone, PartialEq, Store)]
 pub struct Notices {
     pub toast: Option<String>,
-    /// Counts the toasts, so that the same text stays longer when it comes again.
+    /// The number of toasts so far, so that repeating the same text keeps its toast visible for longer.
     pub toasts: u64,
     pub problems: Option<Problems>,
 }
@@ -16,9 +16,9 @@ pub struct Notices {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Problems {
     pub title: String,
-    /// What happens to the run on the screen.
+    /// A sentence that says what happens to the run on the screen.
     pub outcome: String,
-    /// The problems with their places.
+    /// One line for each problem, with its location if it has one.
     pub lines: Vec<String>,
 }
 

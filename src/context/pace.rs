@@ -4,26 +4,27 @@ use partitura_run::Side;
 use partitura_run::turns::DuePart;
 use yewdux::Store;
 
-/// When a component is drawn, besides after each change and when the run comes to rest.
+/// How often a component is rendered while the run plays. Every component is also rendered after each change, and when
+/// the run stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Pace {
-    /// Never: it shows nothing that moves.
+    /// Never, because the component shows nothing that moves.
     Still,
-    /// About ten times a second, in the turn of that side's picture.
+    /// About ten times a second, together with that side's picture.
     Picture(Side),
     /// About five times a second, with the header and the timeline.
     Controls,
-    /// In each second turn of the controls.
+    /// Half as often as `Controls`.
     Panel,
-    /// As often as the panel, in another turn.
+    /// As often as `Panel`, but alternating with it.
     Table,
-    /// With the controls, and also during a seek, while they wait.
+    /// Together with `Controls`, and also during a seek, when those are not rendered.
     Progress,
 }
 
 const PANEL_EVERY: u64 = 2;
 
-/// Counts the turns of each part.
+/// A revision counter for each part of the page, incremented when that part has to be rendered again.
 #[derive(Default, Clone, PartialEq, Store)]
 pub(super) struct Revisions {
     all: u64,
@@ -42,7 +43,7 @@ impl Revisions {
         }
     }
 
-    /// A number that grows whenever a component of that pace is due.
+    /// Returns a revision number that grows whenever a component with this pace has to be rendered.
     pub(super) fn at(&self, pace: Pace) -> u64 {
         let turns = match pace {
             Pace::Still => 0,

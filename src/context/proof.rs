@@ -1,4 +1,5 @@
-//! *Show me*: opens the run that proves an answer of the practice, and knows for how long that run is open.
+//! The button *Show me*: opens the run that proves the answer to a practice question, and tracks whether that run is
+//! still open.
 
 use super::{RunContext, address};
 use gloo::storage::{SessionStorage, Storage};
@@ -10,13 +11,13 @@ const STORAGE_KEY: &str = "partitura.proof";
 
 #[derive(Default)]
 pub struct ProofState {
-    /// It stays when its run is left, because the browser can go forward to that run again.
+    /// The last opened proof. It is kept after the user leaves its run, because Forward can return to that run.
     last: Option<OpenedProof>,
     is_open: bool,
 }
 
 impl ProofState {
-    /// What this tab had before it was reloaded.
+    /// Restores the proof that this browser tab had open before a reload.
     pub(super) fn restore() -> Self {
         let kept = has_storage().then(|| SessionStorage::get::<OpenedProof>(STORAGE_KEY).ok());
         let last = kept.flatten().filter(|last| last.has_lesson_of(&address::fragment()));
@@ -26,13 +27,14 @@ impl ProofState {
         restored
     }
 
-    /// Notes that the page has opened what the address names.
+    /// Updates whether the proof is open, after the page has opened a URL.
     pub(super) fn follow_address(&mut self) {
         self.is_open = self.is_unchanged();
         self.store();
     }
 
-    /// Without a storage, the browser's Back button is the way back after a reload.
+    /// Saves the open proof in session storage, or deletes the entry if none is open. Without storage, only Back leads
+    /// to the question after a reload.
     fn store(&self) {
         match self.open() {
             _ if !has_storage() => {}
@@ -51,19 +53,21 @@ impl ProofState {
         self.last.as_ref().is_some_and(|last| last.link == address::fragment())
     }
 
-    /// Whether that link is to a moment. What the first step of the lesson points at has nothing to do with it.
+    /// Whether the URL is the proof's link, and names a point in time instead of a step. The highlights of the lesson's
+    /// first step then do not apply.
     pub(super) fn is_at_a_moment(&self) -> bool {
         self.last.as_ref().is_some_and(OpenedProof::is_of_a_moment) && self.is_unchanged()
     }
 }
 
-/// `gloo` throws if the browser refuses its storage.
+/// Whether session storage is available. Check this first, because `gloo` throws if the browser denies access.
 fn has_storage() -> bool {
     matches!(window().session_storage(), Ok(Some(_)))
 }
 
 impl RunContext {
-    /// Opens the run of a question. Its link replaces the address that has asked for it, so that Back skips that one.
+    /// Opens the run that proves a question's answer. Its link replaces the current history entry, so that Back skips
+    /// the URL that requested it.
     pub fn show_proof(&self, proof: OpenedProof) {
         let link = proof.link.clone();
         self.change(|page| page.proof.last = Some(proof));

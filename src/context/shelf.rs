@@ -1,8 +1,8 @@
-//! The files that were opened. The browser keeps them, so that they stay in the list of lessons.
+//! The recently opened files. They are kept in the browser's storage, so that they stay in the list of lessons.
 
 use crate::browser::storage;
 
-/// The names of the files, one a line, the newest first.
+/// The storage key for the file names, which are stored one per line, newest first.
 const NAMES: &str = "partitura.files";
 const MAX_FILES: usize = 20;
 
@@ -14,7 +14,7 @@ fn read(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
-/// The newest first.
+/// Returns the names of the stored files, newest first.
 pub fn names() -> Vec<String> {
     read(NAMES).unwrap_or_default().lines().map(str::to_owned).collect()
 }
@@ -23,7 +23,7 @@ pub fn text(name: &str) -> Option<String> {
     read(&key(name))
 }
 
-/// Replaces a file of the same name. `None` if the browser has no space, or keeps nothing.
+/// Stores a file, replacing one of the same name. Returns `None` if the browser's storage is full or unavailable.
 pub fn keep(name: &str, text: &str) -> Option<()> {
     storage()?.set_item(&key(name), text).ok()?;
     let mut names = others(name);

@@ -1,4 +1,4 @@
-//! A chapter with the list of its headings, and the moments below each heading.
+//! Renders a chapter with the list of its headings, and links to related lesson steps below each heading.
 
 use super::files::ChapterFiles;
 use crate::browser::focus;
@@ -27,7 +27,7 @@ pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Ht
         .find(|section| section.anchor == address.heading);
     let shown = HandbookAddress::new(&chapter.id, heading.map_or("", |section| &section.anchor));
     use_effect_with(shown, |shown| match article::element() {
-        // Its reader may have scrolled on.
+        // The reader may have scrolled the static article, so its scroll position is kept.
         Some(article) => {
             let top = window().scroll_y().unwrap_or(0.0);
             article.remove();
@@ -61,7 +61,8 @@ pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Ht
     }
 }
 
-/// With it, a browser finds the heading in an article by itself.
+/// Returns the element id of a heading. The id equals the URL fragment, so that a browser finds the heading in a static
+/// article by itself.
 fn element_id(address: &HandbookAddress) -> String {
     address.to_string().split_off(1)
 }
@@ -78,7 +79,7 @@ fn headings(chapter: &Chapter) -> Html {
     let link = |section: &Section| {
         let address = HandbookAddress::new(&chapter.id, &section.anchor);
         let href = address.to_string();
-        // The address may be the same, after the person has scrolled away.
+        // Scrolls on click, too, because the URL may already name this heading although the user has scrolled away.
         html! { <a {href} onclick={move |_| show_heading(&address)}>{ &section.title }</a> }
     };
     html! {

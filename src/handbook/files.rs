@@ -8,12 +8,12 @@ use std::collections::BTreeSet;
 
 #[derive(PartialEq)]
 pub struct ChapterFiles {
-    /// The contents, if the chapter that was asked for does not exist.
+    /// The requested chapter, or the table of contents if it does not exist.
     pub chapter: Chapter,
-    /// The chapter that follows it.
+    /// The next chapter in reading order.
     pub next: Option<Chapter>,
     pub moments: Vec<Moment>,
-    /// The lessons of the moments.
+    /// The lessons that `moments` link to.
     pub lessons: Vec<Scenario>,
 }
 

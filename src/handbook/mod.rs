@@ -23,7 +23,7 @@ pub fn Handbook(HandbookProps { address }: &HandbookProps) -> Html {
     }
 }
 
-/// Fetches its chapter once, so another chapter needs another key.
+/// Fetches and shows a chapter. It fetches only once, so each chapter needs its own Yew `key`.
 #[partitura_component::component]
 fn ChapterPage(HandbookProps { address }: &HandbookProps) -> Html {
     let id = address.chapter.clone();

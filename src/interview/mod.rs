@@ -1,4 +1,4 @@
-//! The path before an interview: the page before its lessons, and the two after them.
+//! The study plan for an interview: the page before its lessons, and the two pages after them.
 
 mod plan;
 mod result;

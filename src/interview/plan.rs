@@ -1,4 +1,4 @@
-//! The lessons of the path, each with its minutes.
+//! Lists the lessons of the study plan for an interview, each with its duration.
 
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::lesson::progress::is_done;

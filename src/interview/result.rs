@@ -1,4 +1,4 @@
-//! The end of the path: the wrong guesses, and the way to the sentences to say.
+//! The result page of the study plan: the wrong guesses, and a link to the answers to say aloud.
 
 use crate::context::Kept;
 use crate::site::use_first_focus;

@@ -1,4 +1,4 @@
-//! The last page of the path: what its lessons have taught, as answers to say aloud. A challenge follows.
+//! The last page of the study plan: what its lessons have taught, as answers to say aloud. A challenge follows.
 
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::lesson::text::prose;
@@ -7,7 +7,8 @@ use partitura_lesson::practice::PracticePage;
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
 use yew::prelude::*;
 
-/// The challenge that needs what the path teaches: keys, a hot partition, durability and duplicates.
+/// The link to the challenge that applies what the study plan teaches: keys, a hot partition, durability and
+/// duplicates.
 const CHALLENGE: &str = "#v1;scenario=ad-clicks";
 
 #[partitura_component::component]

@@ -13,7 +13,7 @@ use partitura_run::symptom::Symptoms;
 use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, classes, html};
 
-/// Says that the clip plays fast now, or that it has skipped some time.
+/// Renders a badge while the clip is fast-forwarding, or after it has skipped some time.
 pub fn time_symbol(playback: &Playback) -> Html {
     let (id, words) = match (playback.later().map(Later::words), playback.is_fast_forward()) {
         (Some(later), _) => ("later", later),
@@ -28,7 +28,8 @@ pub fn time_symbol(playback: &Playback) -> Html {
     }
 }
 
-/// The line and the metric. They are drawn in the turn of the picture, so that all three show the same moment.
+/// Renders the status line and the metric of the step. They are updated together with the picture, so that all three
+/// show the same moment.
 #[partitura_component::component]
 fn LineAndMetric() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
@@ -47,7 +48,7 @@ pub fn metric(playback: &Playback) -> Html {
     }
 }
 
-/// What is happening.
+/// Renders the status line of the left run, or a default text if there is nothing to report.
 pub fn line(playback: &Playback, symptoms: &Symptoms) -> Html {
     let line = StatusLine::from_playback(playback, Side::Left, symptoms).unwrap_or_else(|| {
         StatusLine::plain(if playback.is_asking() {

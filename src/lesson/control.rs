@@ -1,4 +1,5 @@
-//! The control of the open step, and the live line that takes the place of the step's text once it is used.
+//! The interactive control of the open step, and the live outcome that replaces the step's text once the control is
+//! used.
 
 use super::text::prose;
 use crate::components::button::button;
@@ -11,7 +12,7 @@ use partitura_run::playback::Playback;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Draws nothing if the step has no control now.
+/// Renders the slider, choice, button or key field of the open step, or nothing if it has no control now.
 #[partitura_component::component]
 pub fn StepControl() -> Html {
     let context = use_run(Pace::Controls);
@@ -79,7 +80,8 @@ fn choice(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
     }
 }
 
-/// The picture shows where the key would go while it is typed. Only a record changes the run.
+/// Renders the field for a record key. While the user types, the picture previews where the key would go. Only sending
+/// a record changes the run.
 fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
     let key = page.layout.key.clone().unwrap_or_default().0;
     let oninput = context.on_change(|page, event: InputEvent| {
@@ -117,8 +119,8 @@ fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
     }
 }
 
-/// The outcome of the last use, or else what to wait for. A control without outcomes says what was done.
-/// `None` before the control is used.
+/// Renders the outcome of the last use of the step's control, or a prompt to wait for it. If the control defines no
+/// outcomes, says what the user did. Returns `None` before the control is used.
 pub fn outcome(playback: &Playback) -> Option<Html> {
     let control = playback.control_use().and(playback.control())?;
     Some(match playback.control_outcomes().first() {
@@ -128,7 +130,7 @@ pub fn outcome(playback: &Playback) -> Option<Html> {
     })
 }
 
-/// What the reader has done, as a sentence.
+/// Describes what the reader did with the control, as a sentence.
 fn deed(control: &Control, playback: &Playback) -> Html {
     let value = playback.control_value().and_then(|index| control.values().get(index));
     match (&control.kind, value) {
@@ -138,7 +140,8 @@ fn deed(control: &Control, playback: &Playback) -> Html {
     }
 }
 
-/// Stands in for the title and the text of the step, which may be false after a change.
+/// Renders the outcome of the control instead of the step's title and text, which may be false after a change. Returns
+/// `None` before the control is used.
 pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Html> {
     let (outcome, control) = (outcome(playback)?, playback.control()?);
     Some(html! {

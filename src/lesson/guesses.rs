@@ -9,7 +9,7 @@ impl Keep for JudgedGuesses {
     const KEY: &'static str = "partitura.interview";
 }
 
-/// Draws nothing. It notes a guess when the run has shown the answer.
+/// Stores each guess once the run has shown its answer, and draws nothing.
 #[partitura_component::component]
 pub fn GuessRecorder() -> Html {
     let context = use_run(Pace::Controls);
@@ -20,7 +20,7 @@ pub fn GuessRecorder() -> Html {
     Html::default()
 }
 
-/// None, unless the lesson runs as written.
+/// Returns the guesses that have a verdict. Empty unless a built-in lesson runs as written.
 fn judged(page: &PageState) -> Vec<JudgedGuess> {
     let playback = &page.playback;
     let is_as_written = page.origin.is_none() && !playback.is_off_the_story();

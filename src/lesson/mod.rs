@@ -18,7 +18,7 @@ use crate::context::{Pace, use_run};
 use editor::Editor;
 use yew::prelude::*;
 
-/// What there is to read, left of the picture.
+/// The panel left of the picture, with the text of the lesson and the task or the editor.
 #[partitura_component::component]
 pub fn TextPanel() -> Html {
     let context = use_run(Pace::Controls);
@@ -51,7 +51,7 @@ pub fn TextPanel() -> Html {
     }
 }
 
-/// In the lab on a phone, the page itself scrolls.
+/// Scrolls the lesson text to the top, and the window too, because in lab mode on a phone the whole page scrolls.
 fn scroll_to_top() {
     if let Ok(Some(body)) = gloo::utils::document().query_selector(".lesson-body") {
         body.set_scroll_top(0);
@@ -59,7 +59,7 @@ fn scroll_to_top() {
     gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
-/// The task that a link has handed out, if there is one.
+/// Shows the task that came with a shared link, if there is one.
 #[partitura_component::component]
 pub fn Task() -> Html {
     let context = use_run(Pace::Still);

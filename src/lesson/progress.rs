@@ -5,9 +5,9 @@ use crate::browser::storage;
 use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
-/// The ids of the lessons that are done, separated by spaces.
+/// The storage key for the ids of the finished lessons, which are separated by spaces.
 pub const DONE: &str = "partitura.done";
-/// Link and question of the open lesson, separated by a space.
+/// The storage key for the link and the question of the open lesson, which are separated by a space.
 const OPEN: &str = "partitura.open";
 
 /// Remembers each step of a built-in lesson that the page shows.
@@ -33,7 +33,7 @@ pub fn use_progress() {
     });
 }
 
-/// The ids of the lessons that are done.
+/// Returns the ids of the finished lessons, separated by spaces.
 fn done() -> String {
     storage()
         .and_then(|storage| storage.get_item(DONE).ok()?)
@@ -53,7 +53,7 @@ fn finish(id: &str) {
     let _ = storage.remove_item(OPEN);
 }
 
-/// `step` counts from 0.
+/// Stores the lesson and step that are open. `step` counts from 0.
 fn open(id: &str, step: usize, question: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(OPEN, &format!("#v1;scenario={id};step={} {question}", step + 1));

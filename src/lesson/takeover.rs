@@ -1,5 +1,5 @@
-//! The app takes the place of a lesson's article: at the reader's step, and with the guesses that were made.
-//! `src/articles/step.rs` writes what is read here.
+//! Replaces the static HTML article of a lesson with the app, keeping the reader's step and guesses.
+//! `src/articles/step.rs` writes the markup that is read here.
 
 use super::text::typed_number;
 use crate::context::{Pace, PageState, article, use_run};
@@ -10,7 +10,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// Draws nothing. The article's picture stays above the app's until the run has reached its moment.
+/// Hands over from the static article to the app, and draws nothing itself. The article's picture covers the app's
+/// until the run has caught up.
 #[partitura_component::component]
 pub fn Takeover() -> Html {
     let (context, is_taken) = (use_run(Pace::Controls), use_state(|| false));
@@ -71,7 +72,8 @@ fn guess_in(section: &Element) -> Option<Given> {
     }
 }
 
-/// Gives the app's text the open *Why?*, the half-typed number and the scroll position of the article's.
+/// Copies the reading state from the static article to the app: an expanded *Why?*, a half-typed number and the scroll
+/// position.
 fn keep_reading_place(article: &Element) -> Option<()> {
     let read = find(article, "[data-open] .lesson-body")?;
     let text = document().query_selector("#app .lesson-body").ok()??;

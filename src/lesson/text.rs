@@ -1,4 +1,4 @@
-//! The text of a lesson: the question of the open step or what the step tells, and the buttons to the next one.
+//! The text of a lesson: the question or the explanation of the open step, and the navigation buttons.
 
 use super::control::{StepControl, live_text, reveal_control};
 use crate::components::button::button;
@@ -15,14 +15,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
-/// What the text is made from, and its callbacks.
+/// The data and callbacks from which the text of a lesson is rendered.
 struct Shown<'a> {
     playback: &'a Playback,
-    /// Whether the lesson is from a file, so that no other one follows.
+    /// Whether the lesson comes from a file, in which case no next lesson is offered.
     is_file: bool,
     path: Option<PathId>,
     on_intent: Callback<Intent>,
-    /// Folds the text away.
+    /// Collapses the text panel.
     on_fold: Callback<MouseEvent>,
     /// Opens the lesson with that id.
     on_open: Callback<&'static str>,
@@ -79,7 +79,7 @@ fn view(shown: &Shown) -> Html {
     }
 }
 
-/// Where the reader is in the lesson.
+/// Renders the reader's position in the lesson: the step number and a progress indicator.
 pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let (scenario, is_summary) = (playback.run().scenario(), playback.is_at_summary());
     let (count, number) = (scenario.steps.len(), playback.step_number());
@@ -108,8 +108,8 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     }
 }
 
-/// Between a guess and the end of the clip. An explanation would give the answer away, and take the eye off the
-/// picture.
+/// Renders the text shown between a guess and the end of the clip. It explains nothing, because that would give the
+/// answer away and distract from the picture.
 fn watching(ask: &Ask, shown: &Shown) -> Html {
     let playback = shown.playback;
     let words = playback.guess().and_then(|guess| guess.words(ask));
@@ -127,7 +127,7 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
     }
 }
 
-/// Nothing, without a guess.
+/// Renders how many guesses were right, or nothing if the reader made none.
 fn score(shown: &Shown) -> Html {
     let judged: Vec<bool> = shown
         .playback
@@ -160,8 +160,8 @@ pub fn summary(scenario: &Scenario) -> Html {
     }
 }
 
-/// What the step tells, after the verdict on a guess. Only a wrong guess gets a reply, because the paragraphs say why
-/// the answer is right.
+/// Renders the explanation of a step, below the verdict on the guess. Only a wrong guess gets a reply, because the
+/// paragraphs already say why the answer is right.
 pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
     let (glossary, guess) = (&scenario.glossary, guess.zip(step.ask.as_ref()));
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
@@ -246,7 +246,8 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
 }
 
 pub fn prose(text: &Text, glossary: &Glossary) -> Html {
-    // A line can end after a term, as after any button. So the punctuation mark behind it is tied to it.
+    // A line can break after a term, as after any button. So a punctuation mark that follows is kept in one span with
+    // it.
     let mark_after = |index: usize| match (&text.0[index], text.0.get(index + 1)) {
         (Span::Term { .. }, Some(Span::Text(words))) if words.starts_with(['.', ',', ':', ';', '?']) => &words[..1],
         _ => "",
@@ -259,7 +260,7 @@ pub fn prose(text: &Text, glossary: &Glossary) -> Html {
     text.0.iter().enumerate().map(part).collect()
 }
 
-/// Keeps names in one line: `ad-1` does not end a line after its hyphen.
+/// Makes each hyphen before a digit non-breaking, so that a name such as `ad-1` stays on one line.
 fn unbroken(title: &str) -> String {
     let next = title.chars().skip(1).map(Some).chain([None]);
     let joined = title.chars().zip(next).map(|(letter, next)| match (letter, next) {
@@ -275,7 +276,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
         Span::Code(code) => html! { <code>{ code.clone() }</code> },
         Span::Emphasis(words) => html! { <strong>{ words.clone() }</strong> },
         Span::Term { term, shown } => match glossary.get(term) {
-            // An article has no script that could open the explanation.
+            // A static article has no script that could open the tooltip.
             Some(meaning) if cfg!(not(target_arch = "wasm32")) => {
                 html! { <abbr class="term" title={meaning.to_string()}>{ shown.clone() }</abbr> }
             }
@@ -290,7 +291,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
     }
 }
 
-/// A question without its answers.
+/// Renders a question and its hint, without the possible answers.
 pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     html! {
         <>
@@ -355,7 +356,7 @@ pub fn number_field(unit: &str) -> Html {
     }
 }
 
-/// The guess in a [`number_field`].
+/// Reads the guess from a [`number_field`]. Returns `None` unless it is a non-negative number.
 pub fn typed_number(field: &HtmlInputElement) -> Option<Given> {
     let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
     Some(Given::Number(number as u64))

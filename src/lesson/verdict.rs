@@ -5,7 +5,8 @@ use partitura_lesson::Glossary;
 use partitura_run::guess::Verdict;
 use yew::{Html, classes, html};
 
-/// The reply says why a wrong choice is wrong, and otherwise why the answer is right.
+/// Renders the right answer. With `has_reply`, also says why the guessed choice is wrong, or else why the answer is
+/// right.
 pub fn view(verdict: &Verdict, has_reply: bool, glossary: &Glossary) -> Html {
     let (class, lead) = match verdict.right {
         Some(true) => ("right", "That is right"),

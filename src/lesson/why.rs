@@ -1,4 +1,4 @@
-//! *Why?*: more about a step for those who ask, and what its lesson rests on.
+//! The expandable section *Why?*: more detail on a step, and the evidence that its lesson is based on.
 
 use super::text::prose;
 use partitura_lesson::{Basis, Scenario, Text};

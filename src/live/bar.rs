@@ -1,4 +1,4 @@
-//! The line above a live picture, and what takes the picture's place before the first topic exists.
+//! The status bar above the picture of a live server, and the placeholder shown until the first topic exists.
 
 use super::connection::ServerState;
 use crate::components::button::button;
@@ -10,10 +10,10 @@ use partitura_run::live::Feed;
 use yew::prelude::*;
 use yewdux::prelude::*;
 
-/// A picture that is further behind says so.
+/// If the picture lags the server by more than this, the bar says *Catching up*.
 const NEAR_US: Micros = 2_000_000;
 
-/// Whether the page is for a server, and has nothing to draw yet.
+/// Whether the page follows a live server, but has nothing to draw yet.
 pub fn awaits_picture(page: &PageState) -> bool {
     let run = page.playback.run();
     if run.is_live() {
@@ -23,7 +23,7 @@ pub fn awaits_picture(page: &PageState) -> bool {
     }
 }
 
-/// Nothing, unless the page is for a server.
+/// Shows the state of the connection to a live server. Renders nothing on other pages.
 #[partitura_component::component]
 pub fn LiveBar() -> Html {
     let (context, server) = (use_run(Pace::Controls), use_store_value::<ServerState>());
@@ -46,7 +46,7 @@ pub fn LiveBar() -> Html {
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
     let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
-    // A picture that is behind does not know yet whether there is a topic.
+    // A picture that lags the server cannot know yet whether there is a topic.
     let is_waiting = feed.is_some() && behind_us <= NEAR_US && awaits_picture(&page);
     let undrawn = feed.map_or(0, |_| playback.run().world().undrawn_topics());
     html! {

@@ -1,4 +1,4 @@
-//! Asks the server for its journal again and again, while the address is `#live`.
+//! Polls the server for its journal while the URL fragment is `#live`.
 
 use super::server::{self, Piece};
 use crate::context::{Pace, RunContext, address, use_run};
@@ -11,10 +11,10 @@ use yew::prelude::*;
 use yewdux::prelude::*;
 
 const PAUSE_MS: u32 = 100;
-/// After a call that has failed.
+/// The backoff after a failed request.
 const RETRY_MS: u32 = 1_000;
 
-/// What the page knows of the server.
+/// The state of the connection to the server.
 #[derive(Default, Clone, PartialEq, Store)]
 pub(super) struct ServerState {
     pub(super) bootstrap: Option<String>,
@@ -22,11 +22,11 @@ pub(super) struct ServerState {
     pub(super) problem: Option<String>,
 }
 
-/// Draws nothing.
+/// Follows the server's journal, and sends it the user's actions, while the URL is `#live`. Draws nothing.
 #[partitura_component::component]
 pub fn Connection() -> Html {
     let context = use_run(Pace::Still);
-    // Another token is another address.
+    // The token is part of the fragment, so a new token restarts the polling.
     let fragment = address::is_live().then(address::fragment);
     use_effect_with(fragment, move |fragment| {
         let (following, handle) = abortable(follow(context));
@@ -58,18 +58,20 @@ async fn follow(context: RunContext) {
 /// Follows one run of the server.
 #[derive(Default)]
 struct Follower {
-    /// `None` before the first answer.
+    /// The id of the server's run. `None` before the first response.
     run: Option<String>,
     feed: Feed,
     is_shown: bool,
-    /// Why no more of this run's journal can be taken.
+    /// The reason why the rest of this run's journal cannot be used.
     stopped: Option<String>,
 }
 
 impl Follower {
-    /// Takes the next piece. Returns the pause before the next call, or why the picture stands still.
+    /// Fetches and applies the next chunk of the journal. Returns the delay before the next poll in milliseconds, or
+    /// why the picture has stopped.
     async fn ask(&mut self, context: &RunContext) -> Result<u32, String> {
-        // The journal of a server that has started again may be shorter than the place that is asked for.
+        // After a failure, checks from offset 0 whether the server has restarted, because its new journal may end
+        // before the next offset.
         let has_failed = context.dispatch::<ServerState>().get().problem.is_some();
         if has_failed && self.run.is_some() && self.is_of_another_run(&self.piece(0).await?) {
             self.start_again(context);

@@ -8,7 +8,7 @@ use partitura_format::counted;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// Open after a click on a real record.
+/// The dialog that shows the key, value and headers of a real client's record, after a click on that record.
 #[partitura_component::component]
 pub fn RealRecordDialog() -> Html {
     let context = use_run(Pace::Still);

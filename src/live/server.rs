@@ -1,4 +1,4 @@
-//! The calls of the server that has served this page.
+//! HTTP requests to the `partitura serve` process that served this page.
 
 use crate::context::address;
 use gloo::net::http::{Request, RequestBuilder, Response};
@@ -6,14 +6,14 @@ use partitura_engine::base::Micros;
 use partitura_engine::log::PayloadId;
 use serde::Deserialize;
 
-/// The next bytes of the journal.
+/// A chunk of the server's journal.
 pub(super) struct Piece {
-    /// Tells one run of the server from the next.
+    /// The id of the server's run, which changes when the server restarts.
     pub(super) run: String,
     pub(super) bytes: Vec<u8>,
     /// The virtual time up to which the journal is complete. `None` unless `bytes` reach the journal's end.
     pub(super) complete_until_us: Option<Micros>,
-    /// Why the server records no more.
+    /// The reason why the server has stopped writing the journal.
     pub(super) ended: Option<String>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct Header {
     pub(super) value: Option<Bytes>,
 }
 
-/// Text if the bytes are UTF-8, and else Base64.
+/// The bytes of a key, value or header: as text if they are UTF-8, and otherwise as Base64.
 #[derive(Clone, PartialEq, Deserialize)]
 pub(super) struct Bytes {
     pub(super) bytes: u64,
@@ -50,7 +50,8 @@ async fn get(path: &str) -> Result<Response, String> {
     answer(with_token(Request::get(path)).send().await).await
 }
 
-/// `Err` has the server's own words, if it has any.
+/// Returns the response if it is successful. Otherwise `Err` has the server's error message, or says that the server
+/// does not respond.
 async fn answer(sent: Result<Response, gloo::net::Error>) -> Result<Response, String> {
     #[derive(Deserialize)]
     struct Refusal {

@@ -19,7 +19,7 @@ use partitura_scene::real_clients::has_only_real_producers;
 use tabs::Tabs;
 use yew::prelude::*;
 
-/// In a lesson, the panel is there only if the step points at something in it.
+/// Whether the panel is shown. In a lesson, it is shown only if the step points at something in it.
 pub fn is_needed(layout: &PageLayout, pointed: &Pointed) -> bool {
     layout.is_lab || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
@@ -64,7 +64,8 @@ pub fn Panel() -> Html {
     }
 }
 
-/// Real clients have their own settings, and no broker knows what they have processed.
+/// Returns the tabs that apply to `run`. A run with real clients has fewer, because those have their own settings and
+/// no broker knows what they have processed.
 fn tabs_of(run: &Run) -> &'static [PanelTab] {
     match run.is_live() {
         false => &PanelTab::ALL,
@@ -73,7 +74,7 @@ fn tabs_of(run: &Run) -> &'static [PanelTab] {
     }
 }
 
-/// Buttons for the run that settings change, or that the panel shows.
+/// Renders the buttons that choose which of two compared runs the settings change, or the panel shows.
 fn choice_of_side(context: &RunContext, page: &PageState) -> Html {
     let (label, choice) = if page.layout.tab == PanelTab::Settings {
         let sides = [("left", On::Left), ("both", On::Both), ("right", On::Right)].map(|(name, on)| {

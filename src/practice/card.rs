@@ -1,5 +1,5 @@
-//! One question: think against the timer, reveal the model answer, and tick the points that you made. For
-//! *true or false?*, choose one of the two, and the page says whether you knew it.
+//! The flashcard of one question: think against the timer, reveal the model answer, and tick the points that you made.
+//! For a true-or-false question, you guess and the page grades the guess.
 
 use super::parts::{go_to, prose};
 use super::points::{self, Points};
@@ -14,7 +14,7 @@ use partitura_lesson::practice::{
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The most characters that the notes take.
+/// The maximum length of the user's notes, in characters.
 const MAX_NOTES: &str = "4000";
 
 #[derive(PartialEq, Properties)]
@@ -22,7 +22,8 @@ pub struct QuestionCardProps {
     pub progress: ProgressHandle,
     /// The id of the question.
     pub id: AttrValue,
-    /// Whether it is the current question of the round. Otherwise it leads to the next one of its subject.
+    /// Whether the card shows the current question of the round. Otherwise it leads to the next question of the same
+    /// subject.
     pub in_round: bool,
 }
 

@@ -20,7 +20,7 @@ struct OpenSubjects(BTreeSet<String>);
 #[derive(PartialEq, Properties)]
 pub struct HomeProps {
     pub progress: ProgressHandle,
-    /// What is wrong with the address.
+    /// An error message about the URL, or empty.
     pub notice: Html,
 }
 
@@ -130,7 +130,7 @@ fn round_buttons(progress: &ProgressHandle) -> Html {
     }
 }
 
-/// Chooses the subject with the statements, and starts a round of it.
+/// Renders the button that starts a round of true-or-false questions.
 fn true_or_false_button(progress: &ProgressHandle) -> Html {
     let Some(subject) = progress.bank.subjects.iter().find(|subject| subject.is_true_or_false()) else {
         return Html::default();
@@ -147,7 +147,7 @@ fn true_or_false_button(progress: &ProgressHandle) -> Html {
     html! { <button class="quiet" {onclick}>{ &subject.title }</button> }
 }
 
-/// Starts a round with that message, and shows its first question.
+/// Returns a click handler that starts a round by dispatching `msg`, and shows the first question.
 pub fn start_round(progress: &ProgressHandle, msg: fn() -> ProgressMsg) -> Callback<MouseEvent> {
     let progress = progress.dispatcher();
     Callback::from(move |_| {
@@ -173,7 +173,7 @@ struct ForgetProps {
     progress: ProgressHandle,
 }
 
-/// Forgets the answers. That can be undone until the page is left.
+/// Renders the button that clears the user's answers. The user can undo that until they leave the page.
 #[partitura_component::component]
 fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
     let forgotten = use_state(|| None::<PracticeMemory>);

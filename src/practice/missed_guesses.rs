@@ -1,4 +1,4 @@
-//! The guesses that were missed on an earlier day. Each is asked again in its lesson, with its picture.
+//! The lesson questions that the user got wrong on an earlier day. Each is asked again in its lesson, with its picture.
 
 use crate::browser::today;
 use crate::context::Kept;
@@ -6,7 +6,8 @@ use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId};
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-/// More would push the round out of sight. The others follow when these are answered.
+/// The maximum number of missed guesses listed. More would push the round off the screen; the rest appear once these
+/// are answered.
 const MAX: usize = 3;
 
 #[partitura_component::component]

@@ -30,8 +30,8 @@ use result::RoundResult;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The page that the address names, or the bar above the run of a question, or nothing. It is always there, so that it
-/// keeps the questions while a run is open.
+/// Renders the practice page that the URL names, or the bar above a question's run, or nothing. Always mounted, so that
+/// the questions stay loaded while a run is open.
 #[partitura_component::component]
 pub fn Practice() -> Html {
     let context = use_run(Pace::Still);
@@ -69,11 +69,11 @@ fn framed(address: &PracticeAddress, page: Html) -> Html {
 #[derive(PartialEq, Properties)]
 struct PracticePagesProps {
     bank: Rc<QuestionBank>,
-    /// `None` while the start page or a run is shown.
+    /// The URL of the practice page. `None` while the start page or a run is shown.
     address: Option<PracticeAddress>,
 }
 
-/// Keeps the progress, and shows the page of the address.
+/// Holds the user's progress, and renders the practice page that the URL names.
 #[partitura_component::component]
 fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> Html {
     let progress = use_progress(bank);

@@ -1,4 +1,4 @@
-//! What the pages of the practice and the cheat sheet have in common.
+//! UI helpers shared by the practice pages and the cheat sheet.
 
 use crate::context::address;
 use partitura_lesson::Span;
@@ -6,7 +6,7 @@ use partitura_lesson::practice::{self, PracticePage, QuestionBank};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// A text in which Kafka's names stand between backticks.
+/// Renders a text, with Kafka names between backticks as inline code.
 pub fn prose(text: &str) -> Html {
     let span = |span| match span {
         Span::Code(name) => html! { <code>{ name }</code> },
@@ -29,7 +29,7 @@ pub struct ChoiceListProps<T: PartialEq> {
     pub on_choose: Callback<T>,
 }
 
-/// A labelled list to choose from.
+/// A drop-down list with a label.
 #[partitura_component::component]
 pub fn ChoiceList<T: Clone + PartialEq + 'static>(props: &ChoiceListProps<T>) -> Html {
     let (options, on_choose) = (props.options.clone(), props.on_choose.clone());

@@ -1,4 +1,4 @@
-//! The person's progress as the pages share it, and its place in the browser's storage.
+//! The practice progress that the pages share, and its persistence in the browser's storage.
 
 use crate::browser::storage;
 use gloo::events::EventListener;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 pub const STORAGE_KEY: &str = "partitura.practice";
 
-/// The questions, and what the person has made of them.
+/// The question bank, and the user's progress through it.
 #[derive(Clone)]
 pub struct PracticeProgress {
     pub bank: Rc<QuestionBank>,
@@ -27,18 +27,18 @@ impl PartialEq for PracticeProgress {
 
 pub type ProgressHandle = UseReducerHandle<PracticeProgress>;
 
-/// A change of the progress. `id` is that of a question.
+/// A change to the practice progress. In each variant, `id` is the id of a question.
 pub enum ProgressMsg {
     Choose(RoundOptions),
     StartRound,
-    /// On the lessons of the path before an interview.
+    /// Starts a round on the lessons of the interview study plan.
     StartPathRound,
     RepeatMissed,
     Write {
         id: String,
         notes: String,
     },
-    /// The question was in sight for this time.
+    /// Adds `ms` milliseconds to the time that the question has been visible.
     Think {
         id: String,
         ms: u64,
@@ -71,7 +71,7 @@ impl Reducible for PracticeProgress {
     type Action = ProgressMsg;
 
     fn reduce(mut self: Rc<Self>, msg: ProgressMsg) -> Rc<Self> {
-        // Only what the person does is stored. Otherwise an idle tab would overwrite the round of a used one.
+        // Only user actions are persisted. Otherwise an idle tab would overwrite the round of an active one.
         let is_stored = !matches!(msg, ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers);
         let Self { bank, memory } = Rc::make_mut(&mut self);
         match msg {
@@ -110,7 +110,7 @@ fn stored_memory(bank: &QuestionBank) -> PracticeMemory {
     PracticeMemory::from_json(&text.unwrap_or_default(), bank)
 }
 
-/// The progress that this browser has stored. It follows the answers that are given in other tabs.
+/// Returns the progress stored in this browser, kept in sync with the answers given in other tabs.
 #[hook]
 pub fn use_progress(bank: &Rc<QuestionBank>) -> ProgressHandle {
     let progress = use_reducer_eq(|| PracticeProgress {

@@ -1,4 +1,4 @@
-//! All progress of this browser as a file, to take it to another one.
+//! Exports and imports all of the user's progress as a file, to move it to another browser.
 
 use crate::browser::{save, storage};
 use crate::components::file_button::file_button;

@@ -1,4 +1,4 @@
-//! The bar above the run of a question. It says what to look for, and leads back.
+//! The bar above the run that demonstrates a question's answer. It says what to look for, and links back.
 
 use super::parts::prose;
 use crate::compare::ChosenMetrics;
@@ -13,7 +13,8 @@ pub struct ProofBarProps {
     pub way_back: PracticePage,
 }
 
-/// The table of two runs has only the metrics that the answer is about, until *All figures* is pressed.
+/// Renders the bar above a question's run. Limits the comparison table to the metrics that the answer is about, until
+/// *All figures* is pressed.
 #[partitura_component::component]
 pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());

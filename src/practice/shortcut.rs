@@ -1,4 +1,4 @@
-//! A button or a link that a key presses.
+//! A button or link with a keyboard shortcut.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
@@ -8,18 +8,18 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ShortcutProps {
-    /// As `KeyboardEvent.key` names it.
+    /// The shortcut key, as `KeyboardEvent.key` names it.
     pub shortcut: &'static str,
     pub class: &'static str,
     pub text: &'static str,
-    /// With an address it is a link.
+    /// The link target. If set, the element is a link instead of a button.
     #[prop_or_default]
     pub href: Option<AttrValue>,
     #[prop_or_default]
     pub onclick: Callback<MouseEvent>,
 }
 
-/// The element that a key clicks.
+/// Returns a ref for the element that is clicked when the user presses `shortcut`.
 #[hook]
 pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
     let node = use_node_ref();
@@ -56,8 +56,8 @@ pub fn ShortcutButton(props: &ShortcutProps) -> Html {
     }
 }
 
-/// Enter belongs to a focused link, button or text field. There, Ctrl+Enter is the shortcut. All keys belong to an
-/// open dialog, such as the search.
+/// Whether `event` triggers `shortcut`. In a focused link, button or text area, Enter needs Ctrl. No shortcut fires
+/// inside a dialog, such as the search.
 fn is_pressed(shortcut: &str, event: &KeyboardEvent) -> bool {
     let has_control = event.ctrl_key() || event.meta_key();
     let target = event.target_dyn_into::<Element>();

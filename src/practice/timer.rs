@@ -13,11 +13,11 @@ use yew::prelude::*;
 pub struct CountdownProps {
     pub seconds: u64,
     pub used_seconds: u64,
-    /// Gets the milliseconds that have passed, once a second. The first callback stays in use.
+    /// Called once a second with the elapsed milliseconds. Only the callback from the first render is used.
     pub on_tick: Callback<u64>,
 }
 
-/// Counts down while the page is in sight. At zero it reveals nothing, so that one can finish a sentence.
+/// Counts down while the page is visible. Does not reveal the answer at zero, so that the user can finish a sentence.
 #[partitura_component::component]
 pub fn Countdown(props: &CountdownProps) -> Html {
     let on_tick = props.on_tick.clone();

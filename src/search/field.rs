@@ -1,4 +1,5 @@
-//! The field with its results. The arrows move the focus through them, and Enter in the field opens the first.
+//! The search field with its results. The arrow keys move the focus through them, and Enter in the field opens the
+//! first.
 
 use super::index::{self, Coverage, KeptIndex};
 use super::results;
@@ -14,7 +15,7 @@ pub(super) const FIELD_ID: &str = "search-field";
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SearchFieldProps {
-    /// What the field has at first.
+    /// The initial text of the search field.
     #[prop_or_default]
     pub query: String,
     pub takes_focus: bool,
@@ -30,7 +31,7 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     let load = Callback::from(move |()| index::load(&dispatch));
     use_effect_with(props.takes_focus, |takes_focus| {
         if *takes_focus {
-            // After a dialog around it has opened.
+            // Deferred until an enclosing dialog has opened.
             spawn_local(async { focus(FIELD_ID) });
         }
     });
@@ -102,7 +103,7 @@ fn press(place: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
         "ArrowDown" => _ = stops[(at + 1) % stops.len()].focus(),
         "ArrowUp" => _ = stops[at.saturating_sub(1)].focus(),
         "Enter" if at == 0 && stops.len() > 1 => stops[1].click(),
-        // A dialog closes at once, and not only after its field is empty.
+        // Escape closes a dialog at once, instead of first clearing the field.
         "Escape" => match place.closest("dialog") {
             Ok(Some(dialog)) => dialog.unchecked_into::<web_sys::HtmlDialogElement>().close(),
             _ => {

@@ -8,15 +8,15 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yewdux::{Dispatch, Store};
 
-/// How much the index has.
+/// How complete the search index is.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Coverage {
     /// The search has not been used.
     #[default]
     Nothing,
-    /// The list of lessons and the glossary. The rest is on its way.
+    /// Only the list of lessons and the glossary are indexed. The other texts are loading.
     Loading,
-    /// Some texts did not arrive.
+    /// Some texts failed to load.
     Partial,
     Complete,
 }
@@ -33,7 +33,7 @@ impl PartialEq for KeptIndex {
     }
 }
 
-/// Fetches the texts, unless they are there or on their way.
+/// Fetches and indexes the searchable texts, unless they are loaded or loading.
 pub(super) fn load(dispatch: &Dispatch<KeptIndex>) {
     let index = match dispatch.get().coverage {
         Coverage::Nothing => Rc::new(SearchIndex::new(&SearchTexts::default())),

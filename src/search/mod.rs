@@ -15,17 +15,18 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
 
-/// The subject that the dialog was opened for. Another run or page closes it.
+/// The value of `counts.subjects` when the search dialog was opened, so that opening another run or page closes it.
+/// `None` if closed.
 #[derive(Default, Clone, PartialEq, Store)]
 struct OpenSearch(Option<u64>);
 
-/// Moves the keyboard focus to a field for the search.
+/// Focuses the search field of the start page, or opens the search dialog on any other page.
 pub fn open(context: &RunContext) {
     if context.read().layout.shows_start_page() {
         return focus(FIELD_ID);
     }
     let (dispatch, subject) = (context.dispatch(), context.read().counts.subjects);
-    // After a menu has closed and returned the focus, because the dialog returns it to the same place.
+    // Open only after a closing menu has restored the focus, because the dialog later restores it to the same element.
     spawn_local(async move { dispatch.set(OpenSearch(Some(subject))) });
 }
 
@@ -43,7 +44,7 @@ pub fn SearchDialog() -> Html {
     }
 }
 
-/// The field of the start page. It takes the place of the one in `index.html`, with what was typed there.
+/// The search field of the start page. Replaces the static field in `index.html`, and keeps what was typed there.
 #[partitura_component::component]
 pub fn StartSearch() -> Html {
     let early = use_memo((), |()| {

@@ -1,11 +1,11 @@
-//! The results by their kind, the line above them, and what is shown if there are none.
+//! The search results grouped by kind, their status line, and the empty state.
 
 use super::index::Coverage;
 use partitura_format::{counted, shortened};
 use partitura_library::search::{Hit, HitKind, SearchResults};
 use yew::prelude::*;
 
-/// Offered when nothing is found.
+/// The queries suggested when nothing is found.
 const SUGGESTIONS: [&str; 6] = ["partition", "hot key", "rebalance", "DLQ", "exactly once", "outbox"];
 
 pub(super) fn status(found: &SearchResults, query: &str, coverage: Coverage) -> String {

@@ -1,4 +1,4 @@
-//! What is around each page without a run: the header, and the title of the window.
+//! The frame around each page without a run: the header and the window title.
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
@@ -39,7 +39,7 @@ pub struct SiteFrameProps {
 pub fn SiteFrame(props: &SiteFrameProps) -> Html {
     use_effect_with(props.section, |section| {
         let ([.., title], usual) = (section.row(), document().title());
-        // An article has a better one.
+        // An article already has a better title.
         if article::element().is_none() {
             document().set_title(&format!("{title} · Partitura"));
         }
@@ -50,7 +50,8 @@ pub fn SiteFrame(props: &SiteFrameProps) -> Html {
     frame(props.section, search.icon(Icon::Search), props.children.clone())
 }
 
-/// The header with that button at its end, and the page below it.
+/// Renders `page` below the site header. `open` is the current section, and `search` is the button at the end of the
+/// header.
 pub fn frame(open: SiteSection, search: Html, page: Html) -> Html {
     let link = |section: SiteSection| {
         let ([address, name, _], current) = (section.row(), (section == open).then_some("page"));

@@ -1,5 +1,5 @@
-//! What the pages without a run have in common: the practice, the cheat sheet, the handbook and the path before an
-//! interview. Their styles are in `static/css/practice.css`.
+//! UI shared by the pages without a run: the practice, the cheat sheet, the handbook and the interview study plan.
+//! Their styles are in `static/css/practice.css`.
 
 pub mod frame;
 
@@ -10,8 +10,8 @@ use web_sys::HtmlElement;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// The element that a reader begins at. Whenever `content` changes, the page scrolls to its top, and that element
-/// gets the focus, so that a screen reader says it.
+/// Returns a ref for the element that gets the initial focus. Whenever `content` changes, the page scrolls to the top
+/// and focuses that element, so that a screen reader announces it.
 #[hook]
 pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
     let first = use_node_ref();
@@ -25,7 +25,7 @@ pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
     first
 }
 
-/// The heading that a reader begins at: see [`use_first_focus`].
+/// Renders a page heading that takes the initial focus: see [`use_first_focus`].
 pub fn heading(words: impl Into<Html>) -> Html {
     html! { <Heading>{ words.into() }</Heading> }
 }
@@ -44,20 +44,20 @@ pub fn print_button() -> Html {
     html! { <button class="strong" onclick={|_| drop(window().print())}>{ "Print" }</button> }
 }
 
-/// A page whose files are on their way.
+/// Renders a placeholder page with `text` while files are loading.
 pub fn waiting(text: &'static str) -> Html {
     html! { <main><p class="practice-lead" role="status">{ text }</p></main> }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct FilesMissingProps {
-    /// Such as `The questions`.
+    /// The name of what failed to load, such as `The questions`.
     pub what: &'static str,
     pub problem: AttrValue,
     pub retry: Callback<()>,
 }
 
-/// A page whose files did not arrive.
+/// An error page for files that failed to load, with a retry button.
 #[partitura_component::component]
 pub fn FilesMissing(props: &FilesMissingProps) -> Html {
     let button = use_first_focus(());

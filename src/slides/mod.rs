@@ -1,4 +1,4 @@
-//! The page as a slide: *Present*, and `?embed`.
+//! Shows the run as a slide, in *Present* mode and with `?embed`.
 
 mod parts;
 mod slide;
@@ -17,9 +17,9 @@ use yewdux::Store;
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct SlidesState {
-    /// How far the open step has come, and the count of intents at that time. The next intent starts the step again.
+    /// The phase of the open step, and the intent count when it was set. The next intent resets the phase.
     beat: (Beat, u64),
-    /// How often another number was asked for.
+    /// How often the user has switched the slide to its next metric.
     turns: usize,
 }
 
@@ -37,7 +37,7 @@ impl SlidesState {
 #[derive(Clone)]
 enum Msg {
     Intent(Intent),
-    /// A key of the remote control.
+    /// The forward or back key of a presentation remote was pressed.
     Turn {
         is_forward: bool,
     },
@@ -60,7 +60,7 @@ fn update(context: &RunContext, msg: Msg) {
     }
 }
 
-/// Starts or ends *Present*.
+/// Enters or leaves *Present* mode.
 pub fn toggle(context: &RunContext) {
     context
         .dispatch()
@@ -68,7 +68,7 @@ pub fn toggle(context: &RunContext) {
     context.change(|page| page.set_presenting(!page.layout.is_presenting));
 }
 
-/// Leads through the lesson with the two keys of a remote control.
+/// Moves forward or back through the lesson, for the two keys of a presentation remote.
 pub fn turn(context: &RunContext, is_forward: bool) {
     let dispatch = context.dispatch::<SlidesState>();
     let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
@@ -89,7 +89,7 @@ pub fn turn(context: &RunContext, is_forward: bool) {
         Move::Show(beat) => show(beat),
         Move::Finish(end_us) => {
             context.change(|page| {
-                // Only a clip that plays into its end gives the answer.
+                // The answer is only revealed if the clip is playing when it reaches its end.
                 page.play();
                 page.playback.go_to(end_us, true);
             });
@@ -109,13 +109,13 @@ pub fn turn(context: &RunContext, is_forward: bool) {
     }
 }
 
-/// The index of the ready class's part that is presented.
+/// Returns the index of the part of the ready-made class that is being presented, or `None` outside that class.
 fn class_part(page: &PageState) -> Option<usize> {
     let is_class = page.layout.path == Some(PathId::Class);
     is_class.then(|| ready_class::part_of(&page.playback.run().scenario().id))?
 }
 
-/// How many steps of the lesson are presented. The ready class leaves some for homework.
+/// Returns how many steps of the lesson are presented. The ready-made class leaves some for homework.
 fn steps(page: &PageState) -> usize {
     let of_class = class_part(page).and_then(|part| ready_class::PARTS[part].steps);
     let steps = of_class.unwrap_or(page.playback.run().scenario().steps.len());

@@ -16,13 +16,13 @@ use partitura_scene::slides::beat::Beat;
 use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, html};
 
-/// The question that waits for an answer.
+/// Returns the lesson's question if it is still waiting for an answer.
 pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
     let ask = playback.step()?.ask.as_ref();
     ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
-/// What the step's control has done, or else the headline.
+/// Renders the slide's caption: the outcome of using the step's control, or else the run's headline.
 pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
     if let Some(outcome) = control::outcome(playback).filter(|_| playback.own_record().is_none()) {
         return html! {
@@ -34,14 +34,15 @@ pub(super) fn caption(playback: &Playback, symptoms: &Symptoms) -> Html {
     status_line(&StatusLine::for_slide(playback, symptoms), true)
 }
 
-/// The number. A click shows another one, unless the step has chosen it.
+/// Renders the slide's metric. A click switches to the next metric, unless the step has fixed it.
 pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
     let metric = button("step-figure", "figure").disabled(is_fixed);
     let metric = metric.on(on.reform(|_| Msg::NextNumber));
     metric.html(html! { <Metric form={MetricForm::NameFirst} name={name.to_owned()} {value} /> })
 }
 
-/// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.
+/// Renders the lesson's text on a slide: its question, the point of its step, or its summary. Renders nothing while a
+/// clip is playing.
 pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
     let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
         return Html::default();
@@ -69,7 +70,8 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     html! { <div {class} data-testid={class}>{ words }</div> }
 }
 
-/// The controls, and where the run is. `steps` of the lesson are presented, and `way_out` leads to the whole page.
+/// Renders the slide's footer: the playback controls and the current step or time. `steps` is the number of steps
+/// presented, and `way_out` leads to the full page.
 pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callback<Msg>) -> Html {
     let key = |id: &'static str, label: &'static str, msg: Msg, icon: Icon| {
         let press = on.reform(move |_| msg.clone());

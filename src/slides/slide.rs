@@ -1,4 +1,4 @@
-//! One slide: the picture, one caption and one number.
+//! One slide: the picture, one caption and one metric.
 
 use super::{Msg, SlidesState, parts, steps, update};
 use crate::browser::home;
@@ -28,7 +28,7 @@ pub fn Slide() -> Html {
         let (name, value) = number::chosen(run, state.turns);
         parts::number((&name, value), false, &on)
     };
-    // The run of a verdict has its own metric.
+    // A run opened from a challenge's verdict shows its own metric.
     let is_watched = page.is_challenge() && !playback.run().plan().actions.is_empty();
     let lag_matters = shown.details.has(Detail::Lag) && !is_watched;
     let one_run = |(side, run): (Side, &Run)| {
@@ -78,7 +78,7 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
         let leave = button("ghost leave", "leave").on(on.reform(|_| Msg::Leave));
         return html! { <>{ full_screen.text("Full screen (F)") }{ leave.text("Leave (P)") }</> };
     }
-    // The same moment, without `?embed`.
+    // Link to the same moment of the run, without `?embed`.
     let moved = page.is_touched.then(|| page.link().to_fragment().ok()).flatten();
     let fragment = moved.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
     let href = home() + &fragment;

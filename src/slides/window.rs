@@ -9,17 +9,17 @@ use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 use yew::prelude::*;
 
-/// A slide is laid out this high, with type of at least 10 pixels, and then enlarged. So type is 1/40 of the height.
+/// The layout height of a slide before it is zoomed. Text is at least 10 pixels, so at least 1/40 of the height.
 const HEIGHT_PX: f64 = 400.0;
-/// A window narrower than 5:4 gets less zoom.
+/// The minimum layout width of a slide. A window narrower than 5:4 gets less zoom.
 const MIN_WIDTH_PX: f64 = 500.0;
 const ZOOM: &str = "--zoom";
 
-/// Prepares the window for slides, for as long as it is on the page.
+/// Sets up the window's zoom, pointer halo and keys for slides, for as long as the component is mounted.
 #[partitura_component::component]
 pub fn SlideWindow() -> Html {
     let context = use_run(Pace::Still);
-    // Where the pointer is; `None` outside of the window, and after a key.
+    // The pointer's position; `None` outside the window and after a key press.
     let pointer = use_state_eq(|| None::<(i32, i32)>);
     use_effect_with(context, {
         let pointer = pointer.setter();
@@ -83,7 +83,8 @@ fn is_within(event: &Event, selector: &str) -> bool {
     target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
 }
 
-/// In front of a class, a click points at a thing. The right button and Enter still open its menu.
+/// Suppresses clicks in a slide's picture, so that a presenter can point at things. A right click and Enter still open
+/// their menus.
 fn only_point(event: &Event) {
     if is_within(event, ".slide .drawing-things") {
         event.prevent_default();
@@ -108,7 +109,7 @@ fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
     }
 }
 
-/// If the browser refuses, the slide still fills the window.
+/// Enters or leaves full screen. If the browser refuses, the slide still fills the window.
 pub fn toggle_full_screen() {
     if document().fullscreen_element().is_some() {
         document().exit_fullscreen();

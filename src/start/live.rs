@@ -1,4 +1,4 @@
-//! The moving picture, in the place that `index.html` keeps for it. It takes the place of the still picture there.
+//! The animated picture on the start page, which replaces the static picture in `index.html`.
 
 use crate::browser::prefers_stillness;
 use crate::components::size::use_size;
@@ -31,7 +31,7 @@ pub(super) fn Live() -> Html {
             let _ = place.toggle_attribute_with_force("data-live", *is_live);
         }
     });
-    // Behind *Your cluster* it only takes time from the answers.
+    // Pause behind *Your cluster*, where the animation would only slow down the results.
     let is_covered = your_cluster::use_is_open();
     let pause = context.callback(|context, ()| context.execute(Intent::TogglePlay));
     use_effect_with(is_covered && playback.is_playing(), move |must_pause| {

@@ -46,7 +46,7 @@ pub fn StartPage() -> Html {
     }
 }
 
-/// The app is here already, so a click on the link to an article needs no new page.
+/// Opens a clicked article link without a page load, since the app is already running.
 fn open_article(context: &RunContext, event: &Event) -> Option<()> {
     let click = event.dyn_ref::<MouseEvent>()?;
     let link = event
@@ -55,14 +55,14 @@ fn open_article(context: &RunContext, event: &Event) -> Option<()> {
         .ok()??;
     if !(click.ctrl_key() || click.meta_key() || click.shift_key() || click.alt_key()) {
         event.prevent_default();
-        // The address bar may still have the folder of the click before.
+        // Resolve against the home URL, because the address bar may still have the path of the previous click.
         address::push(&Url::new_with_base(&link.get_attribute("href")?, &home()).ok()?.href());
         context.open_address();
     }
     Some(())
 }
 
-/// The way to the editor, and the files that were opened.
+/// Renders the button that opens the lesson editor, and the list of files that the user has opened.
 #[partitura_component::component]
 fn OwnLessons() -> Html {
     let context = use_run(Pace::Still);

@@ -23,13 +23,13 @@ use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, P
 #[derive(PartialEq, Properties)]
 pub struct AxisProps {
     pub shown: TimelineScene,
-    /// The moments of the lesson's steps, with titles that give no answer away.
+    /// The time and title of each step of the lesson. A title that would give away an answer is `None`.
     pub steps: Rc<[(Micros, Option<String>)]>,
     pub step: usize,
     pub playhead: Rc<Playhead>,
     /// Shows the causes of an event.
     pub on_why: Callback<Event>,
-    /// Below a lesson: one line with its steps, and a play button.
+    /// Whether to show the compact timeline used below a lesson: one line with the steps and a play button.
     pub plain: bool,
     pub playing: bool,
     pub on_intent: Callback<Intent>,
@@ -40,13 +40,13 @@ pub struct Axis {
     canvas: NodeRef,
     condition: NodeRef,
     width: f64,
-    /// Whether `width` was measured below a lesson, where the axis is shorter.
+    /// The value of `plain` when `width` was measured. The plain axis is shorter.
     was_plain: Option<bool>,
     inks: Inks,
     _on_resize: EventListener,
 }
 
-/// The window has another size.
+/// The message that the browser window was resized.
 pub struct Resized;
 
 impl Component for Axis {
@@ -76,7 +76,7 @@ impl Component for Axis {
         let plain = ctx.props().plain;
         if self.was_plain.replace(plain) != Some(plain) {
             self.measure();
-            // After the view *Keys*, the page gets its columns later.
+            // Measure again, because after the *Keys* view the page lays out its columns later.
             let link = ctx.link().clone();
             Timeout::new(0, move || link.send_message(Resized)).forget();
         }
@@ -138,7 +138,7 @@ impl Axis {
         html! { <ol class="ticks" aria-hidden="true">{ for ticks.into_iter().map(tick) }</ol> }
     }
 
-    /// The steps as stations on the axis. Stations that would overlap move to the right.
+    /// Renders the lesson's steps as numbered buttons on the axis. Buttons that would overlap move to the right.
     fn steps(&self, props: &AxisProps) -> Html {
         const STATION_PX: f64 = 20.0;
         if props.steps.is_empty() || self.width <= 0.0 {
@@ -223,7 +223,7 @@ fn head(metrics: &TimelineScene, tools: Html) -> Html {
     }
 }
 
-/// The icon, the word and the class of a kind of mark.
+/// Returns the icon, the label and the CSS class for a kind of timeline mark.
 pub(super) fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
     match kind {
         MarkKind::You => (Icon::Hand, "you", "you"),
@@ -248,7 +248,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
         String::new()
     };
     let title = format!("{}: {}{more} ({word})", clock_ms(mark.at_us), mark.label);
-    // What has not happened yet has no causes, so a click goes there.
+    // A future event has no causes to show, so a click seeks to it.
     let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
     let onclick = match mark.event {
         _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
@@ -272,7 +272,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     }
 }
 
-/// Height of the canvas, as in `timeline.css`. Its lower edge is the axis.
+/// The height of the canvas in CSS pixels, as in `timeline.css`. The lower edge is the axis.
 const HEIGHT: f64 = 44.0;
 
 /// The colours of the theme. Reading them makes the browser compute styles, so they are read once for each theme.
@@ -295,7 +295,7 @@ impl Inks {
     }
 }
 
-/// The curves of a compared run are broken lines over the others.
+/// Draws the throughput and lag curves. The curves of a compared run, `beside`, are dashed lines on top.
 fn draw(canvas: &HtmlCanvasElement, inks: &mut Inks, width: f64, curves: &Curves, beside: Option<&Curves>) {
     let Some(context) = context_of(canvas).filter(|_| width > 0.0) else {
         return;
@@ -350,7 +350,7 @@ impl Pen<'_> {
         c.stroke();
     }
 
-    /// At most one point for each pixel.
+    /// Extends the current path through `points`, using at most one point per pixel.
     fn through(&self, points: &[(f64, f64)]) {
         let mut last_x = f64::NEG_INFINITY;
         for (index, (x, y)) in points.iter().enumerate() {

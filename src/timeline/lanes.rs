@@ -1,4 +1,4 @@
-//! The branches below the timeline: futures that the person has left.
+//! The branches below the timeline: other continuations of the run, which the user has left and can return to.
 
 use crate::components::button::button;
 use partitura_engine::base::Micros;
@@ -16,7 +16,7 @@ pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Inte
     };
     let lane = |(number, lane): (usize, &BranchLane)| {
         let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));
-        // The words stand on the side of the line that has more space.
+        // The label goes on the side of the line that has more space.
         let class = if from > 100.0 - until { "branch late" } else { "branch" };
         let back = button("", "branch").on(on_intent.reform(move |_| Intent::Return(number)));
         html! {

@@ -56,19 +56,19 @@ fn RunDetailsButton() -> Html {
         .text("Details")
 }
 
-/// The frame loop moves it, without Yew.
+/// The marker of the current time on the timeline. The frame loop moves it directly, bypassing Yew.
 #[derive(Default, Clone, PartialEq, Store)]
 pub struct Playhead {
     pub node: NodeRef,
-    /// The length of the axis as it is drawn.
+    /// The time span that the axis covers.
     span_us: Cell<Micros>,
-    /// The node that was moved last, and its place in hundredths of a percent.
+    /// The element that was moved last, and its position in hundredths of a percent.
     moved: RefCell<Option<(HtmlElement, u32)>>,
 }
 
 impl Playhead {
     pub fn move_to(&self, now: Micros) {
-        // A hundredth of a percent is a fraction of a pixel. A slow run takes many frames for it.
+        // A hundredth of a percent is less than a pixel. A slow run takes many frames to move that far.
         let hundredths = (place(now, self.span_us.get()) * 10_000.0).round() as u32;
         let moved = self.node.cast::<HtmlElement>().map(|node| (node, hundredths));
         if self.moved.replace(moved.clone()) != moved

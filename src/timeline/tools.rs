@@ -1,4 +1,4 @@
-//! The buttons above the timeline: undo, redo, and the ways to a moment.
+//! The buttons above the timeline: undo, redo, and the *Go to* menu.
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
@@ -8,7 +8,8 @@ use partitura_run::landmark::Landmark;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
-/// `changes` has the change that each [`UndoDirection`] would revert. `condition` gets the field for a condition.
+/// Renders the timeline's toolbar. `changes` names the change that each [`UndoDirection`] would revert, and `condition`
+/// is bound to the *Run until* field.
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
     let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
     let revert = |way: UndoDirection, name: &'static str, keys: &str, icon| {
@@ -77,5 +78,5 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
     }
 }
 
-/// An empty field runs its example.
+/// The placeholder of the *Run until* field, which is also used if the field is submitted empty.
 const EXAMPLE: &str = "lag > 100";

@@ -1,23 +1,23 @@
-//! A clear area above a thing that a step marks. It scrolls its picture to the thing. While the author of a lesson
-//! looks for a thing to mark, each thing has one, and the editor takes the click on it.
+//! A transparent overlay on an element that a lesson step highlights. It scrolls the element into view. While a lesson
+//! author picks an element to highlight, every element has an overlay, and the editor handles clicks on it.
 
 use crate::context::{Pace, use_run};
 use partitura_scene::marks::MarkPlace;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What stays free above and below a marked thing, for its label, in CSS pixels.
+/// The margin above and below a highlighted element, for its label, in CSS pixels.
 const MARGIN: i32 = 26;
 
-/// An area that covers the nearest positioned element around it.
+/// Renders a highlight overlay that covers its nearest positioned ancestor.
 pub fn mark_area(name: &str) -> Html {
     html! { <MarkArea name={name.to_owned()} /> }
 }
 
-/// Areas at these places of the nearest positioned element around them.
+/// Renders a highlight overlay for each named rectangle, relative to the nearest positioned ancestor.
 pub fn mark_areas(places: &[MarkPlace]) -> Html {
     let area = |(index, (name, rect)): (usize, &MarkPlace)| {
-        // The areas of one name are told apart by their order.
+        // Areas with the same name are distinguished by their order.
         let earlier = places[..index].iter().filter(|(other, _)| other == name).count();
         let (x, y, w, h) = (rect.x, rect.y, rect.w, rect.h);
         let style = format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px");
@@ -43,7 +43,7 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
             let Some((room, place)) = area.cast().as_ref().and_then(PositionInView::measure) else {
                 return;
             };
-            // Only after a change, so that a person can scroll away.
+            // Scroll only after a change, so that the user can scroll away.
             if last.replace(Some((step, place))) != Some((step, place)) {
                 room.set_scroll_top(place.nearest_scroll_top(room.scroll_top()));
             }
@@ -52,7 +52,8 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     html! { <i ref={area} class="mark-area" {style} title={name} aria-hidden="true" data-mark={name} /> }
 }
 
-/// Where an area is in the picture that scrolls, in CSS pixels. `scrollIntoView` would move the whole page of a phone.
+/// The position of a highlighted area in its scrolling picture, in CSS pixels. Used instead of `scrollIntoView`, which
+/// would scroll the whole page on a phone.
 #[derive(Clone, Copy, PartialEq)]
 struct PositionInView {
     top: i32,
@@ -61,7 +62,8 @@ struct PositionInView {
 }
 
 impl PositionInView {
-    /// The element that scrolls, and the place in it. `None` while an author looks for a thing to mark.
+    /// Returns the scroll container of `area`, and the position within it. `None` if there is none, or while a lesson
+    /// author picks an element to highlight.
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();
         let room = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
@@ -74,7 +76,8 @@ impl PositionInView {
         Some((room, place))
     }
 
-    /// The least scrolling that shows the area. Of an area that is higher than the room, it shows the top.
+    /// Returns the scroll offset nearest to `now` that shows the area. If the area is taller than the viewport, its top
+    /// is shown.
     fn nearest_scroll_top(self, now: i32) -> i32 {
         let margin = ((self.room_height - self.height) / 2).clamp(0, MARGIN);
         now.max(self.top + self.height + margin - self.room_height)

@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ViewProps {
-    /// The run to draw. While two are compared, the page has the view twice.
+    /// The side whose run is drawn. When two runs are compared, the page renders the view once for each.
     pub side: Side,
 }
 
@@ -45,7 +45,8 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
     html! { <div class="stage-frame"><SymptomDescription {side} /><StepMarks {side} /><>{ picture }</></div> }
 }
 
-/// What the open step marks, and under which name its area is in the picture now. Tests compare the two.
+/// Renders a hidden list of the open step's highlights, each with the name of its area in the picture now. Tests
+/// compare the two.
 #[partitura_component::component]
 fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
     let shown = use_run(Pace::Picture(side)).shown(side);
@@ -55,7 +56,7 @@ fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
     html! { <div hidden=true>{ for shown.pointed.marks.iter().map(mark) }</div> }
 }
 
-/// The first sentences of the description in words, in every view.
+/// Renders the run's symptoms for screen readers. In every view, they start the picture's text description.
 #[partitura_component::component]
 fn SymptomDescription(&ViewProps { side }: &ViewProps) -> Html {
     let symptoms = use_run(Pace::Picture(side)).shown(side).marked_symptoms();

@@ -1,4 +1,4 @@
-//! The worker as `gloo-worker` sees it.
+//! The implementation of `gloo-worker`'s `Worker` trait, which runs jobs inside the Web Worker.
 
 use gloo::events::EventListener;
 use gloo::worker::{HandlerId, Worker, WorkerScope};
@@ -10,7 +10,7 @@ use web_sys::{DedicatedWorkerGlobalScope, js_sys};
 #[derive(Serialize, Deserialize)]
 pub(crate) enum WorkerMessage {
     Started,
-    /// The outcome of a job. `Err` has a sentence for the visitor.
+    /// The outcome of a job. `Err` holds a message for the user.
     Reply(Box<Result<JobReply, String>>),
     /// The worker has panicked or run out of memory, and has closed itself.
     Died,

@@ -1,7 +1,7 @@
-//! Sends runs without a picture to a Web Worker (`src/bin/worker.rs`), so that the page stays responsive.
+//! Sends headless runs to a Web Worker (`src/bin/worker.rs`), so that the page stays responsive.
 //!
-//! Each task starts a worker of its own. So nothing is loaded before the first use, a task never waits for another
-//! one, and a failure does not affect the next task.
+//! Each task starts a worker of its own. So nothing is loaded before the first use, a task never waits for another one,
+//! and a failure does not affect the next task.
 
 mod actor;
 
@@ -24,42 +24,47 @@ use yew::platform::spawn_local;
 
 const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
 const STOPPED: &str = "The run in the background has stopped with an error. Try again.";
-/// The end of the worker's script. The way for older browsers is much slower.
+/// The end of the worker's script, which decodes and instantiates the wasm. The `atob` fallback for older browsers is
+/// much slower.
 const START: &str = "wasm_bindgen.initSync({ module: Uint8Array.fromBase64?.(wasm) ?? \
     Uint8Array.from(atob(wasm), (letter) => letter.charCodeAt(0)) });";
-/// A worker that cannot start says nothing. Its code is there already, so starting takes a second at most.
+/// The timeout for starting a worker, because one that fails to start reports nothing. Its code is already loaded, so
+/// starting normally takes a second at most.
 const START_LIMIT_MS: u32 = 30_000;
 
-/// Makes this program the worker.
+/// Registers this program as the Web Worker that runs the jobs.
 pub fn register() {
     JobActor::registrar().register();
 }
 
-/// How many workers a task with many runs should start. More would only load more copies of the engine.
+/// Returns how many workers a task with many runs should start: one per core, up to 8. More would only load more
+/// instances of the engine.
 pub fn worker_count() -> usize {
     (gloo::utils::window().navigator().hardware_concurrency() as usize).clamp(1, 8)
 }
 
-/// A running worker. When this is dropped, it ends its job and closes.
+/// A running Web Worker. When this handle is dropped, the worker ends its job and closes.
 pub struct JobWorker {
     bridge: WorkerBridge<JobActor>,
     messages: UnboundedReceiver<WorkerMessage>,
 }
 
 impl JobWorker {
-    /// Loads and starts a worker. `Err` has a sentence for the visitor.
+    /// Loads and starts a worker. `Err` holds a message for the user.
     pub async fn start() -> Result<Self, String> {
-        // The page loads the code, so that the worker starts wherever the page does: also offline and from a disk.
+        // The page fetches the code, so that the worker starts wherever the page does, including offline and from a
+        // local file.
         let (glue, wasm) = join(
             file_text("worker/partitura-worker.js"),
             file_bytes("worker/partitura-worker_bg.wasm"),
         )
         .await;
-        // Some hosts answer with a page if a file is missing.
+        // Some hosts respond with an HTML page if a file is missing.
         let (glue, wasm) = glue
             .zip(wasm.filter(|wasm| wasm.starts_with(b"\0asm")))
             .ok_or(MISSING)?;
-        // The wasm is inside the script, because a worker of a page from a disk cannot fetch the page's Blobs.
+        // The wasm is inlined in the script, because a worker of a page opened from a local file cannot fetch the
+        // page's Blobs.
         let wasm = BASE64_STANDARD.encode(wasm);
         let loader = format!("{glue}\nconst wasm = '{wasm}';\n{START}");
         let loader = ObjectUrl::from(Blob::new_with_options(&*loader, Some("text/javascript")));
@@ -74,7 +79,7 @@ impl JobWorker {
         }
     }
 
-    /// Sends a job, and waits for its reply. `Err` has a sentence for the visitor.
+    /// Sends a job to the worker, and waits for its reply. `Err` holds a message for the user.
     pub async fn run(&mut self, job: Job) -> Result<JobReply, String> {
         self.bridge.send(job);
         match self.messages.next().await {
@@ -83,7 +88,7 @@ impl JobWorker {
         }
     }
 
-    /// Plays a trial. `Err` has a sentence for the visitor.
+    /// Simulates a trial in the worker, and returns its readings. `Err` holds a message for the user.
     pub async fn play(&mut self, trial: &Trial) -> TrialOutcome {
         match self.run(Job::Trial(trial.clone())).await? {
             JobReply::Readings(readings) => Ok(readings),
@@ -91,7 +96,7 @@ impl JobWorker {
         }
     }
 
-    /// Finds the objections to a design. `Err` has a sentence for the visitor.
+    /// Finds the risks of a design, and returns them as objections. `Err` holds a message for the user.
     pub async fn object(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
         match self.run(Job::FindRisks(design.clone())).await? {
             JobReply::Objections(objections) => Ok(objections),
@@ -99,20 +104,22 @@ impl JobWorker {
         }
     }
 
-    /// Plays the file of a design for that challenge. The inner error is the design's, and the outer one the worker's.
+    /// Grades the design in `file` against `challenge`. The inner error is a problem with this design; the outer one
+    /// means that the worker could not be restarted.
     pub async fn mark(&mut self, challenge: &str, file: &str) -> Result<Result<DesignMarks, String>, String> {
         match self.run(Job::Mark(challenge.to_owned(), file.to_owned())).await {
             Ok(JobReply::Marks(marks)) => Ok(Ok(marks)),
             Err(problem) if problem != STOPPED => Ok(Err(problem)),
             _ => {
-                // One design must not keep the others from being marked.
+                // Restart the worker, so that one design cannot keep the others from being graded.
                 *self = Self::start().await?;
                 Ok(Err(STOPPED.to_owned()))
             }
         }
     }
 
-    /// Fetches a built-in lesson, and plays it for its answers. `Err` has a sentence for the visitor.
+    /// Fetches a built-in lesson, and simulates it to get the answers to its questions. `Err` holds a message for the
+    /// user.
     pub async fn solve(&mut self, id: &str) -> Result<(Scenario, Vec<Solution>), String> {
         let file = file_text(&format!("scenarios/{id}.toml")).await.ok_or(MISSING)?;
         let lesson = Scenario::parse(&file).map_err(|_| MISSING)?;
@@ -122,7 +129,7 @@ impl JobWorker {
         }
     }
 
-    /// Plays a design in one fault scenario. `Err` has a sentence for the visitor.
+    /// Simulates a design in one fault scenario. `Err` holds a message for the user.
     pub async fn examine(&mut self, design: &SentDesign, run: TestRun) -> Result<TestOutcome, String> {
         match self.run(Job::Examine(design.clone(), run)).await? {
             JobReply::Outcome(outcome) => Ok(outcome),
@@ -131,7 +138,7 @@ impl JobWorker {
     }
 }
 
-/// A task that ends, with its worker, when this is dropped.
+/// A handle to a spawned task. Dropping it aborts the task, and with it the task's worker.
 pub struct OwnedTask(AbortHandle);
 
 impl Drop for OwnedTask {
@@ -140,14 +147,14 @@ impl Drop for OwnedTask {
     }
 }
 
-/// Starts a task whose result is wanted only while the returned value is kept.
+/// Spawns a task that is aborted when the returned handle is dropped.
 pub fn spawn_until_dropped(task: impl Future<Output = ()> + 'static) -> OwnedTask {
     let (task, handle) = abortable(task);
     spawn_local(async move { _ = task.await });
     OwnedTask(handle)
 }
 
-/// Plays a lesson's file, and returns line, column and message of each mistake.
+/// Simulates the lesson in `file` in a worker, and returns the line, column and message of each mistake.
 pub async fn check_lesson(file: String) -> Result<Vec<(usize, usize, String)>, String> {
     match JobWorker::start().await?.run(Job::CheckLesson(file)).await? {
         JobReply::Mistakes(mistakes) => Ok(mistakes),
@@ -155,7 +162,7 @@ pub async fn check_lesson(file: String) -> Result<Vec<(usize, usize, String)>, S
     }
 }
 
-/// Plays a lesson's file, and returns what changes in its first step.
+/// Simulates the lesson in `file` in a worker, and returns the metrics that change during its first step.
 pub async fn find_changes(file: String) -> Result<Vec<MeasureChange>, String> {
     match JobWorker::start().await?.run(Job::FindChanges(file)).await? {
         JobReply::Changes(changes) => Ok(changes),
@@ -163,7 +170,7 @@ pub async fn find_changes(file: String) -> Result<Vec<MeasureChange>, String> {
     }
 }
 
-/// Plays a lesson's file, and returns the number that its first step asks for.
+/// Simulates the lesson in `file` in a worker, and returns the numeric answer to the question of its first step.
 pub async fn answer_question(file: String) -> Result<u64, String> {
     match JobWorker::start().await?.run(Job::AnswerQuestion(file)).await? {
         JobReply::Number(number) => Ok(number),
@@ -171,7 +178,7 @@ pub async fn answer_question(file: String) -> Result<u64, String> {
     }
 }
 
-/// Plays the designs of a mock interview, and its follow-ups.
+/// Simulates the designs of a mock interview and its follow-up questions in a worker.
 pub async fn follow_up(submission: Submission) -> Result<MockRuns, String> {
     match JobWorker::start().await?.run(Job::FollowUp(submission)).await? {
         JobReply::MockRuns(runs) => Ok(runs),

@@ -19,10 +19,10 @@ pub(crate) const BUILD_VARIABLE: &str = "PARTITURA_BUILD";
 
 /// The tag of the tests that the README's command runs. `tests/browser/tags.mjs` has all tags.
 pub(crate) const SMOKE_TAG: &str = "@smoke";
-/// The tag of the tests of a long sweep, but for those of its sample.
+/// The tag of the tests in a long sweep, except those in the sweep's sample.
 pub(crate) const SWEEP_TAG: &str = "@sweep";
 
-/// A choice of the tests in `tests/browser`, and the build that they open.
+/// A selection of the tests in `tests/browser`, and the build that they run against.
 #[derive(Debug)]
 pub(crate) struct BrowserTests {
     pub(crate) build: PageBuild,
@@ -124,8 +124,8 @@ pub(crate) fn escape(text: &str) -> String {
     pattern
 }
 
-/// Measures the page of the engine's benchmark, which is in the folder `engine`, and the built page. Prints the results
-/// next to their limits.
+/// Runs the browser benchmarks: the engine's benchmark page in the folder `engine`, and the built page. Prints the
+/// results next to their limits.
 pub(crate) fn run_benches(chromium: &Chromium, engine: &str, other: Option<&str>) -> Outcome {
     node::ensure()?;
     let project = env::current_dir().map_err(|e| format!("The project's folder cannot be read: {e}."))?;
@@ -137,7 +137,8 @@ pub(crate) fn run_benches(chromium: &Chromium, engine: &str, other: Option<&str>
     )
 }
 
-/// Lets the monkey click through the built page. `arguments` are those of `tests/browser/monkey.mjs`.
+/// Runs the monkey test, which clicks randomly through the built page. `arguments` are passed to
+/// `tests/browser/monkey.mjs`.
 pub(crate) fn run_monkey(chromium: &Chromium, arguments: &[&str]) -> Outcome {
     node::ensure()?;
     run(
@@ -163,8 +164,8 @@ fn in_node(chromium: &Chromium, arguments: &[&str]) -> Command {
     node
 }
 
-/// Returns the Chromium without a window if it is installed, because it opens a page in a third of the time. A browser
-/// named in the environment has priority.
+/// Returns the headless Chromium shell if it is installed, because it opens a page in a third of the time. A browser
+/// named in `CHROMIUM` takes priority.
 fn without_window(chromium: &Chromium) -> PathBuf {
     let is_named = env::var_os("CHROMIUM").is_some_and(|value| !value.is_empty());
     let shell = if is_named {
@@ -175,7 +176,7 @@ fn without_window(chromium: &Chromium) -> PathBuf {
     shell.unwrap_or_else(|| chromium.browser.clone())
 }
 
-/// Counts the results. A test that passed only on its second attempt has failed. A damaged report counts as no result.
+/// Counts the results in Playwright's report. A flaky test counts as failed, and a malformed report as no result.
 fn tally(report: &Value) -> Tally {
     let count = |name: &str| report["stats"][name].as_u64().unwrap_or(0);
     Tally {

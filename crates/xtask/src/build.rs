@@ -1,4 +1,5 @@
-//! `build` makes the production build in `dist/` and checks it. `install` puts that into the program.
+//! `build` makes the production build in `dist/` and checks it. `install` embeds that build in the `partitura` binary,
+//! and installs it.
 
 use crate::part::Parts;
 use crate::run::{cargo, run};
@@ -12,7 +13,7 @@ const DEVELOPMENT_SITE: &str = "target/browser/site";
 /// A build of the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum PageBuild {
-    /// The programs of `cargo xtask serve`. The site has no articles, no offline copy and no single file.
+    /// The same binaries as `cargo xtask serve`. The site has no articles, no offline cache and no single-file version.
     Development,
     /// The site in `dist/`, as it is published.
     Production,
@@ -53,8 +54,8 @@ pub(crate) fn build() -> Outcome<bool> {
     Ok(parts.close())
 }
 
-/// Builds the site, and then installs the program. Only this command uses the feature `compressed-page`, so Cargo never
-/// has a build of it from a time without the site.
+/// Builds the site, and then installs the `partitura` binary. Only this command enables the feature `compressed-page`,
+/// so Cargo never reuses a build of it from before the site existed.
 pub(crate) fn install(options: &[&str]) -> Outcome<bool> {
     if !build()? {
         return Ok(false);

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::{env, fs};
 
-/// The names of the browser, in order of preference. The shell has no window, and opens a page in a third of the time.
+/// The executable names of the browser, in order of preference. The headless shell opens a page in a third of the time.
 const BROWSERS: &[&str] = &[
     "chromium-headless-shell",
     "chromium",

@@ -1,11 +1,11 @@
-//! Tests that the docs and the comments name only files that exist, and that no file of tests is left out.
+//! Tests that the docs and the comments name only files that exist, and that every test file is run.
 
 use crate::run::enter_project;
 use crate::source;
 use std::fs;
 use std::path::Path;
 
-/// A quoted path begins with one of these.
+/// The prefixes by which a text between backticks is recognised as a path.
 const FOLDERS: [&str; 7] = [
     "crates/",
     "src/",
@@ -16,7 +16,7 @@ const FOLDERS: [&str; 7] = [
     "tests/browser/",
 ];
 
-/// The files of the project with those endings, each with its text.
+/// Returns the path and text of each project file that matches one of the git `patterns`.
 fn files(patterns: &[&str]) -> Vec<(String, String)> {
     enter_project().unwrap();
     let with_text = |path: String| {
@@ -26,7 +26,7 @@ fn files(patterns: &[&str]) -> Vec<(String, String)> {
     source::list(patterns).unwrap().into_iter().map(with_text).collect()
 }
 
-/// The paths between backticks, without those that stand for many files or for an example.
+/// Returns the paths between backticks in `text`, except globs and paths with placeholders.
 fn quoted_paths(text: &str) -> impl Iterator<Item = &str> {
     let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "/._-".contains(c);
     let quoted = text.lines().flat_map(|line| line.split('`').skip(1).step_by(2));
@@ -62,11 +62,11 @@ fn each_link_of_the_docs_leads_to_a_file() {
 
 #[test]
 fn each_quoted_path_exists() {
-    /// The files that CONTRIBUTING.md and this test make up.
+    /// The made-up paths that CONTRIBUTING.md and this test use as examples.
     const EXAMPLES: [&str; 3] = ["scenarios/my-lesson.toml", "src/views/clock/mod.rs", "src/a.rs"];
     let mut missing = Vec::new();
     for (file, text) in files(&["*.md", "*.rs", "*.js", "*.mjs", "*.css", "*.html", "*.toml"]) {
-        // These cite the sources of other clients.
+        // These files cite the source paths of other Kafka clients.
         if file.contains("/key_hash") {
             continue;
         }
@@ -78,7 +78,8 @@ fn each_quoted_path_exists() {
     assert_eq!(missing, Vec::<String>::new());
 }
 
-/// A crate with `tests/all.rs` links all its tests into one program. Cargo does not find a file there by itself.
+/// A crate with `tests/all.rs` links all its tests into one binary, so Cargo skips a test file that `all.rs` does not
+/// list.
 #[test]
 fn each_file_of_tests_is_run() {
     let mut forgotten = Vec::new();

@@ -1,4 +1,4 @@
-//! The format of the Rust code, and the format and the lints of the JavaScript. `biome.json` names the scripts.
+//! Formats the Rust code, and formats and lints the JavaScript. `biome.json` lists the scripts.
 
 use crate::run::{cargo, run};
 use crate::tally::Tally;

@@ -76,7 +76,7 @@ Environment:
   PARTITURA_URL  where the built site will be, for its sitemap and the previews of its links
   UPDATE=1       makes tests with expected output on file rewrite it";
 
-/// The result of a step. `Err` has one sentence that tells what to do.
+/// The result of a step of an xtask command. `Err` holds one sentence that tells the developer what to do.
 type Outcome<T = ()> = Result<T, String>;
 
 fn main() -> ExitCode {

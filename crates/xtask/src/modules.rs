@@ -48,8 +48,8 @@ impl Modules {
         Self { uses }
     }
 
-    /// Groups of modules that depend on each other, directly or over several steps. Each module is in at most one
-    /// group.
+    /// Returns the dependency cycles: groups of modules that depend on each other, directly or transitively. Each
+    /// module is in at most one group.
     pub(crate) fn cycles(&self) -> Vec<BTreeSet<&str>> {
         let mut cycles: Vec<BTreeSet<&str>> = Vec::new();
         for module in self.uses.keys() {

@@ -1,5 +1,6 @@
-//! `mutants`: a mutation test of the storms. It changes brokers, controllers, logs and coordinators in one place at a
-//! time, and reports the changes that 500 storms do not notice. `.cargo/mutants.toml` has the settings.
+//! `mutants`: a mutation test of the storms (the deterministic simulation tests). It mutates brokers, controllers, logs
+//! and coordinators one change at a time, and reports the mutants that 500 storms do not catch. `.cargo/mutants.toml`
+//! has the settings.
 
 use crate::Outcome;
 use crate::run::{cargo, read, run, say, watch};
@@ -7,9 +8,9 @@ use crate::tools::{self, CARGO_MUTANTS};
 use std::process::Command;
 use std::time::Instant;
 
-/// The number of changes, unless the command names one.
+/// The default number of mutants to test.
 const COUNT: usize = 60;
-/// The tests that `.cargo/mutants.toml` names: the sample of the storms, and their sweep.
+/// The cargo arguments for the tests that `.cargo/mutants.toml` names: the sample of the storms, and their full sweep.
 const TEST: [&str; 5] = [
     "test",
     "--package=partitura-check",
@@ -17,13 +18,14 @@ const TEST: [&str; 5] = [
     "--",
     "every_storm_ends_without_a_violation",
 ];
-/// A change with which the test takes this many times as long counts as noticed: it has made a run without an end.
+/// The test timeout, as a multiple of the time without a mutation. A mutant that times out counts as caught, because it
+/// has caused an endless run.
 const PATIENCE: u64 = 4;
-/// The exit codes of cargo-mutants when it has tried all changes: all noticed, some missed, and some timed out.
+/// The exit codes of cargo-mutants after it has tested all mutants: all caught, some missed, and some timed out.
 const FINISHED: [i32; 3] = [0, 2, 3];
 
-/// Tries a sample of changes. `arguments` are their number, and the number of the sample. The same code and the same
-/// arguments give the same changes.
+/// Tests a sample of mutants. `arguments` are the sample's size and its index. The same code and arguments give the
+/// same mutants.
 pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     let numbers: Result<Vec<usize>, _> = arguments.iter().map(|text| text.parse()).collect();
     let (count, number) = match numbers.as_deref() {
@@ -42,7 +44,7 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     };
     let all = read(mutants().args(["--list", "--colors=never"])).ok_or("cargo-mutants cannot list the changes.")?;
     let all = all.lines().count();
-    // A shard takes changes at equal distances. A filter by name would let further ones through: see `findings/`.
+    // A shard takes evenly spaced mutants. A filter by name would let extra ones through: see `findings/`.
     let shards = all.div_ceil(count).max(1);
 
     say("The storms without a change");

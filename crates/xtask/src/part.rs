@@ -1,11 +1,11 @@
-//! Runs checks in parts. The next part runs even if one part fails.
+//! Runs a series of named checks, called parts. A part that fails does not stop the next one.
 
 use crate::Outcome;
 use crate::run::say;
 use crate::tally::Tally;
 use std::time::{Duration, Instant};
 
-/// The finished parts with their results.
+/// The results of the checks that an xtask command has run so far.
 #[derive(Default)]
 pub(crate) struct Parts {
     done: Vec<Part>,
@@ -36,7 +36,7 @@ impl Parts {
         tally.failed == 0
     }
 
-    /// Adds parts that have run beside these.
+    /// Adds the results and notes of parts that ran in parallel.
     pub(crate) fn append(&mut self, other: Self) {
         self.done.extend(other.done);
         self.notes.extend(other.notes);

@@ -3,7 +3,7 @@
 use crate::run::say;
 use crate::{Outcome, browser, build, chromium};
 
-/// Builds the page, and films it. Returns `false` if the build has a problem.
+/// Builds the page, and records the README's animation from it. Returns `false` if the build fails.
 pub(crate) fn picture() -> Outcome<bool> {
     let built = build::build()?;
     if built {

@@ -36,7 +36,7 @@ fn snake_case(name: &str) -> String {
     snake
 }
 
-/// The term to use, if the name has a retired word.
+/// Returns the term to use if `name` contains a retired word.
 fn replacement(name: &str) -> Option<&'static str> {
     if name.starts_with("MOST_") || name.starts_with("LEAST_") {
         return Some("MAX_ or MIN_");

@@ -1,10 +1,11 @@
-//! `serve`: `trunk serve`, after it has installed what that needs.
+//! `serve`: installs the tools that Trunk needs, and runs `trunk serve`.
 
 use crate::Outcome;
 use crate::run::{run, say};
 use crate::trunk::trunk;
 
-/// A folder of its own, so that a test or a production build does not overwrite the served app.
+/// The output folder of `serve`. It is separate, so that a test or a production build does not overwrite the served
+/// app.
 const DIST: &str = "target/serve";
 
 /// Serves the app until the program is stopped. Trunk gets the options.

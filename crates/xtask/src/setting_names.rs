@@ -1,9 +1,10 @@
-//! Tests that code above the engine names settings and measures by their constants, which the compiler checks.
+//! Tests that code outside the engine refers to settings and metrics by their constants, which the compiler checks.
 
 use crate::source::{self, Source};
 use std::collections::BTreeSet;
 
-/// Where a name may be a string: below the catalogue, in the storms that write scenarios, and in foreign text.
+/// The folders in which a name may be a string: the engine, the storms that generate scenarios, and code that reads
+/// external text.
 const STRINGS_ALLOWED: [&str; 4] = [
     "crates/engine/",
     "crates/check/",
@@ -11,10 +12,11 @@ const STRINGS_ALLOWED: [&str; 4] = [
     "crates/serve/src/api/",
 ];
 
-/// Calls that look a name up at run time. They are for names from a text.
+/// The calls that look up a literal name at run time. Lookups are only meant for names parsed from text.
 const LOOKUPS: [&str; 3] = ["Setting::find(\"", "Setting::named(\"", "Measure::named(\""];
 
-/// The names in `#[setting(620, linger.ms, …)]`. Those of one word are left out, because they are common words, too.
+/// Returns the setting names declared in attributes such as `#[setting(620, linger.ms, …)]`. Single-word names are
+/// skipped, because they are also common words.
 fn declared(source: &Source) -> impl Iterator<Item = &str> {
     let attributes = source.text.split("#[setting(").skip(1);
     let names = attributes.filter_map(|attribute| Some(attribute.split(',').nth(1)?.trim()));

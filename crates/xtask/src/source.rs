@@ -14,7 +14,7 @@ pub(crate) struct Source {
     pub(crate) text: String,
 }
 
-/// Lists the files that match one of these patterns of git: also new ones, but neither ignored nor deleted ones.
+/// Lists the files that match one of the git `patterns`. Includes untracked files, but not ignored or deleted ones.
 pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
     let mut git = Command::new("git");
     git.args(["ls-files", "--cached", "--others", "--exclude-standard"]);

@@ -8,15 +8,15 @@ use std::process::Command;
 
 const FOLDER: &str = ".tools";
 
-/// A program, in the one version that is known to work.
+/// A build tool, pinned to a version that is known to work.
 pub(crate) struct Tool {
     program: &'static str,
     /// The name of its crate, and of its conda package.
     package: &'static str,
     version: &'static str,
-    /// How long it compiles on two cores.
+    /// How long the tool takes to compile on two cores, as text for a message.
     build_time: &'static str,
-    /// The crates in which it spends its time. Only these are optimised, if it is compiled here.
+    /// The crates in which the tool spends its time. Only these are optimised when the tool is built from source.
     hot_crates: &'static [&'static str],
 }
 
@@ -28,13 +28,13 @@ pub(crate) const TRUNK: Tool = Tool {
     hot_crates: &[],
 };
 
-/// The tool's version must be exactly that of the crate in the app.
+/// The wasm-bindgen CLI. Its version must match the app's `wasm-bindgen` crate exactly.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: "0.2.128",
     build_time: "about two minutes",
-    // It runs after each change of the page, on programs of many megabytes.
+    // wasm-bindgen runs after each change to the page, on binaries of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
 };
 
@@ -46,7 +46,8 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     hot_crates: &[],
 };
 
-/// Returns the file of a tool. It comes from the PATH, else ready-made from a package manager, else from its source.
+/// Returns the path of a tool's executable. If it is neither on the PATH nor in `.tools`, installs it prebuilt from a
+/// package manager, or else from source.
 pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
     let Tool { program, version, .. } = tool;
     if let Some(file) = find(program)
@@ -76,12 +77,12 @@ impl Tool {
     }
 
     fn is_in(&self, file: &Path) -> bool {
-        // A command of cargo wants its own name first.
+        // A cargo subcommand expects its own name as the first argument.
         let name = self.program.strip_prefix("cargo-");
         read(Command::new(file).args(name).arg("--version")).is_some_and(|printed| self.is_named_by(&printed))
     }
 
-    /// Whether that output of `--version` is of this version.
+    /// Whether `printed`, the output of `--version`, names this tool and its pinned version.
     fn is_named_by(&self, printed: &str) -> bool {
         printed.split_whitespace().take(2).eq([self.program, self.version])
     }
@@ -96,7 +97,7 @@ impl Tool {
     fn downloads(&self) -> Vec<(&'static str, Command)> {
         let Self { package, version, .. } = self;
         let mut downloads = Vec::new();
-        // They all have the same packages.
+        // These all have the same packages, so the first one found is enough.
         let conda = ["micromamba", "mamba", "conda"]
             .into_iter()
             .find_map(|name| Some((name, find(name)?)));

@@ -21,7 +21,7 @@ pub(crate) struct Package {
     pub(crate) name: String,
     /// The path from the project's folder, with a slash at its end. The app's is empty.
     pub(crate) folder: String,
-    /// The names of its dependencies of all kinds.
+    /// The names of the package's dependencies, including dev and build dependencies.
     dependencies: Vec<String>,
     pub(crate) has_integration_tests: bool,
     pub(crate) has_doc_tests: bool,

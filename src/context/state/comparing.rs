@@ -7,7 +7,7 @@ use partitura_run::intent::Intent;
 use partitura_run::{Plan, Side};
 use partitura_scene::panel::result::Trial;
 
-/// In a narrower window, two pictures need the space of the text or of the panel.
+/// Below this window width, the text or the panel is collapsed to make space for two pictures.
 const WIDE_PX: f64 = 1700.0;
 
 impl RunContext {

@@ -1,4 +1,5 @@
-//! A lesson leads the page: it opens the view and the tab that a step points at. In the lab, the person does.
+//! How a lesson drives the page: each step opens the view and the tab that it points at. In lab mode, the user chooses
+//! them.
 
 use super::PageState;
 use crate::context::{Pane, PanelTab};
@@ -14,7 +15,7 @@ use partitura_scene::target::Target;
 use std::rc::Rc;
 
 impl PageState {
-    /// Shows everything that can be changed.
+    /// Switches to lab mode, where everything can be changed. Does nothing on the start page.
     pub fn open_lab(&mut self) {
         if !self.layout.is_lab && !self.layout.is_at_start {
             self.set_lab(true);
@@ -34,7 +35,8 @@ impl PageState {
         self.playback.set_lesson(!is_lab);
     }
 
-    /// Shows a lesson only if it runs as written. Runs without steps, changed runs and single moments open the lab.
+    /// Chooses lesson mode if the lesson runs as written. Runs without steps, changed runs and links to a point in time
+    /// open in lab mode.
     pub(super) fn choose_mode(&mut self, is_moment: bool, names_view: bool) {
         if self.proof.is_unchanged() {
             self.show_proof(is_moment, names_view);
@@ -44,8 +46,8 @@ impl PageState {
         self.set_lab(!(is_lesson && self.layout.is_view_led));
     }
 
-    /// Arranges a run that proves an answer. A step plays without asking for a guess. A moment shows its metrics, and
-    /// not the text of the lesson, which is about another moment.
+    /// Lays out the page for a run that proves a practice answer. A link to a step plays it without asking for a guess.
+    /// A link to a point in time shows the metrics, and hides the lesson's text, which is about another moment.
     fn show_proof(&mut self, is_moment: bool, names_view: bool) {
         if is_moment {
             self.layout.is_text_folded = true;
@@ -84,7 +86,8 @@ impl PageState {
         }
     }
 
-    /// Fills the field for a key, if the open step has one. The key of the step before goes.
+    /// Fills the key field if the open step has a control for a key. Otherwise clears the key that the previous step
+    /// has set.
     fn follow_key(&mut self) {
         let step = self.playback.step().filter(|_| !self.playback.is_asking());
         let key = match step.and_then(|step| step.control.as_ref()).map(|control| &control.kind) {

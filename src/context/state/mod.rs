@@ -1,4 +1,4 @@
-//! The run on the screen with the page around it, and what an intent does to both.
+//! The state of the run and the page around it, and how an intent (a user action) changes both.
 
 mod comparing;
 mod lesson;
@@ -24,7 +24,7 @@ pub struct PageState {
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
     pub layout: PageLayout,
-    /// Whether the run proves an answer of the practice.
+    /// Tracks whether the run is the proof of an answer to a practice question.
     pub proof: ProofState,
     pub counts: ChangeCounts,
     /// Whether the person has changed anything since a link was opened. Before that, the address bar stays as it is.
@@ -35,21 +35,23 @@ pub struct PageState {
     message: Option<String>,
 }
 
-/// A component keeps one of these numbers with its own state. The state holds for as long as the number does.
+/// Counters that invalidate the local state of components. A component saves a counter with its state, which is valid
+/// until that counter changes.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub struct ChangeCounts {
-    /// Another run was opened, or another topic is shown. Partitions, keys and records are other ones then.
+    /// Incremented when another run is opened or another topic is shown, which invalidates references to partitions,
+    /// keys and records.
     pub subjects: u64,
-    /// Counts what `subjects` counts, and also each switch to another version of the run or to a comparison.
+    /// Incremented with `subjects`, and also on each switch to another version of the run or to a comparison.
     pub versions: u64,
-    /// Any intent, or another run.
+    /// Incremented on every intent, and when another run is opened.
     pub intents: u64,
 }
 
 impl PageState {
-    /// Carries out an intent, and lets the page follow.
+    /// Executes an intent on the playback, and updates the layout of the page to match.
     pub fn execute(&mut self, intent: Intent) {
-        // No guess is left without its answer. A slide has beats of its own for that.
+        // *Next* first reveals the answer to a pending guess. Slides have their own stages for that.
         let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
         let intent = match intent {
             Intent::NextStep if owes_answer && !self.playback.is_off_the_story() => Intent::FinishClip,
@@ -128,13 +130,13 @@ impl PageState {
         self.execute(if is_playing { Intent::TogglePlay } else { Intent::Settle });
     }
 
-    /// Opens the panel at that tab. Only the lab has all of the panel.
+    /// Opens the panel at `tab`. This switches to lab mode, because only that has the full panel.
     pub fn open_tab(&mut self, tab: PanelTab) {
         self.open_lab();
         (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
     }
 
-    /// Shows the content of a record, if a real client has written it. Returns whether that is so.
+    /// Shows the content of a record if a real client produced it. Returns whether there is such a record.
     pub fn open_real_record(&mut self, name: &RecordName) -> bool {
         let world = self.playback.run().world();
         let subject = world
@@ -146,7 +148,7 @@ impl PageState {
         !self.layout.real_records.is_empty()
     }
 
-    /// Whether the run has real clients. If so, a toast says that it cannot be played in another way.
+    /// Whether the run is live with real clients, and so cannot be replayed. If so, also shows a toast that says this.
     pub fn refuses_replay(&mut self) -> bool {
         let is_live = self.playback.run().is_live();
         if is_live {
@@ -193,13 +195,13 @@ impl PageState {
         self.is_challenge() && self.layout.path == Some(PathId::Mock)
     }
 
-    /// Whether the run is that of the free mode, and no file, task or draft.
+    /// Whether the run is the free-mode sandbox, and not a file, a task or a draft.
     pub fn is_free_mode(&self) -> bool {
         let run = self.playback.run();
         run.scenario().id == EMPTY && self.origin.is_none() && !run.is_live() && !self.layout.is_editing
     }
 
-    /// The run at this moment, to be handed out or edited.
+    /// Returns the run at the current moment, for sharing or editing.
     pub fn open_run(&self) -> OpenRun {
         OpenRun::new(&self.playback, self.origin.clone())
     }
@@ -209,7 +211,7 @@ impl PageState {
         self.place().link(&self.playback)
     }
 
-    /// What a link says besides its run.
+    /// Returns the page state that a link stores besides the run, such as the open view and the selected key.
     pub fn place(&self) -> PagePlace {
         let layout = &self.layout;
         let (key, encoding) = layout.key.clone().unwrap_or_default();
@@ -231,7 +233,8 @@ impl PageState {
         ShownRun::from_playback(&self.playback, side, !self.proof.is_at_a_moment(), before)
     }
 
-    /// Forgets what names partitions and keys of the topic before.
+    /// Clears the selections that refer to partitions and keys of the previous topic, and increments the change
+    /// counters.
     fn change_subject(&mut self) {
         self.counts.subjects += 1;
         self.counts.versions += 1;

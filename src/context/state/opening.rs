@@ -13,13 +13,13 @@ use partitura_run::link::{Origin, PagePlace};
 use partitura_run::playback::Playback;
 use std::rc::Rc;
 
-/// In a narrower window, the text and the panel have no space beside the picture.
+/// Below this window width, the text and the panel do not both fit beside the picture.
 const TWO_PANELS_PX: f64 = 1100.0;
-/// In the browser's storage: `on` while the person presents.
+/// The storage key for presentation mode. Its value is `on` while the user presents.
 const PRESENTING: &str = "partitura.present";
 
 impl PageState {
-    /// The page that the address names, and what is wrong with its link.
+    /// Builds the page state from the URL. Also returns the problems with its link, if any.
     pub(in crate::context) fn from_address() -> (Self, Option<Problems>) {
         let is_at_start = address::is_start();
         let opened = if is_at_start {
@@ -50,7 +50,8 @@ impl PageState {
         (page, opened.problems)
     }
 
-    /// Shows what a link has opened. If it has opened no run, the one before stays, and gets the address bar back.
+    /// Shows the run that a link has opened. If `playback` is `None`, the previous run stays, and its link is restored
+    /// to the address bar.
     pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, mut place: PagePlace) {
         self.layout.is_at_start = false;
         self.is_touched = playback.is_none();
@@ -63,7 +64,7 @@ impl PageState {
 
     /// Shows the run of a file or of a draft. This closes the editor.
     pub fn open_own(&mut self, playback: Playback, origin: Rc<Origin>) {
-        // The file of a design for the open challenge stays on its path.
+        // Loading a design file for the open challenge keeps the link back to the page that opened the challenge.
         let path = self
             .layout
             .path
@@ -99,7 +100,7 @@ impl PageState {
     pub fn set_editing(&mut self, is_editing: bool) {
         if is_editing {
             self.layout.is_at_start = false;
-            // A slide has no place for the editor.
+            // A slide has no space for the editor.
             self.set_presenting(false);
         } else {
             self.playback.set_drafted_step(None);
@@ -133,7 +134,8 @@ impl PageState {
         self.arrange_for_run();
     }
 
-    /// The board needs the room, and has the choices that matter.
+    /// Whether the run opens with the panel collapsed, because the design board needs the space and offers the choices
+    /// that matter.
     fn closes_panel(&self) -> bool {
         self.is_challenge() || self.is_free_mode()
     }
@@ -169,7 +171,7 @@ impl PageState {
         self.follow_class();
     }
 
-    /// The ready class is always presented. The page after it is shown as the person has last chosen.
+    /// Forces presentation mode during the ready-made class, and restores the user's own choice afterwards.
     fn follow_class(&mut self) {
         let layout = &mut self.layout;
         let is_slide = matches!(layout.site_page(), Some(SitePage::Class(ClassPage::Slide(_))));

@@ -1,4 +1,4 @@
-//! The ways from one view to another. None of them leaves a lesson.
+//! Navigation between views. Switching the view never leaves a lesson.
 
 use super::PageState;
 use crate::context::RunContext;
@@ -40,14 +40,15 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. The map of a challenge shows them, and needs the room.
+    /// Whether the topic bar is shown. The system map of a challenge has none, because it shows the topics itself and
+    /// needs the space.
     pub fn has_topic_bar(&self) -> bool {
         let view = self.layout.view;
         Self::view_has_topic_bar(view, &self.playback) && !(view.main_view() == ViewId::System && self.is_challenge())
     }
 
-    /// Whether a view has the bar of the topics. The map of a lesson shows them itself. In *Flow* a lesson is about one topic
-    /// at a time, which its heading names. A close-up in *Brokers* is about one partition.
+    /// Whether `view` has the topic bar. In a lesson, the system map shows the topics itself, and *Flow* is about one
+    /// topic, which its heading names. A close-up in *Brokers* is about one partition.
     pub fn view_has_topic_bar(view: ViewId, playback: &Playback) -> bool {
         match view.main_view() {
             ViewId::System | ViewId::Flow => !playback.is_lesson(),
@@ -56,12 +57,14 @@ impl PageState {
         }
     }
 
-    /// Whether a picture has the buttons of its view. A lesson, a slide and two runs need the room.
+    /// Whether the picture shows the toolbar of its view. Lessons, slides and comparisons have none, because they need
+    /// the space.
     pub fn has_picture_tools(&self) -> bool {
         self.layout.is_lab && !self.layout.is_presenting && !self.playback.is_comparing()
     }
 
-    /// Where the bar above the open view leads: back to the lesson's view, or else from a detail to its view.
+    /// Returns the view that the bar above the open view leads back to: the lesson's own view, or else the main view of
+    /// a detail view.
     pub fn way_back(&self) -> Option<ViewId> {
         let layout = &self.layout;
         let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);

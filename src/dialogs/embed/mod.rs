@@ -31,13 +31,13 @@ pub fn copy(context: &RunContext) {
 
 fn code(page: &PageState) -> Result<String, String> {
     let mut link = page.link();
-    // Without its moment, a step opens with its question.
+    // Without a time in the link, a step opens at its question.
     link.at_us = link.at_us.filter(|_| page.layout.is_lab);
     let fragment = link.to_fragment().map_err(|problem| problem.to_string())?;
     iframe(&fragment, &page.playback.run().scenario().title).map_err(|_| "the browser makes no iframe".to_owned())
 }
 
-/// The browser writes the tag, and so escapes its attributes.
+/// Returns the HTML of the iframe. The browser serializes the element, and so escapes its attributes.
 fn iframe(fragment: &str, title: &str) -> Result<String, JsValue> {
     let source = Url::new_with_base(&format!("?embed#{fragment}"), &home())?.href();
     let iframe = document().create_element("iframe")?;

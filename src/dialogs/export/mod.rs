@@ -20,7 +20,7 @@ struct ExportState {
     abort: Option<AbortHandle>,
     /// The name of the file that is being written.
     name: Option<String>,
-    /// From 0 to 1; `None` while the worker starts.
+    /// The progress from 0 to 1, or `None` while the worker starts.
     progress: Option<f64>,
 }
 

@@ -1,4 +1,4 @@
-//! The dialog *Legend*: the marks of the picture, and the keyboard.
+//! The dialog *Legend*: the symbols in the picture, and the keyboard shortcuts.
 
 use crate::components::dialog::Dialog;
 use crate::components::shapes::Shapes;
@@ -43,7 +43,7 @@ pub fn open(context: &RunContext) {
     context.dispatch().set(LegendState { is_open: true });
 }
 
-/// The legend explains the signs of the open view.
+/// The dialog that explains the symbols of the open view and lists the keyboard shortcuts.
 #[partitura_component::component]
 pub fn Legend() -> Html {
     let (state, dispatch) = use_store::<LegendState>();

@@ -13,9 +13,9 @@ use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct RealKafkaState {
-    /// Empty while the dialog is closed.
+    /// The files of the design. Empty while the dialog is closed.
     files: Rc<[DesignFile]>,
-    /// The place of the file that is shown.
+    /// The index of the file that is shown.
     shown: usize,
 }
 

@@ -20,9 +20,10 @@ use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct ShareState {
-    /// What was typed for each lesson and task, so that it is still there after a look at the run.
+    /// The form contents for each lesson and task, kept so that they survive closing the dialog to look at the run.
     forms: Vec<((String, Task), HandoutForm)>,
-    /// The index of the form that is shown, and the subject that it was opened for. Another run closes it.
+    /// The index of the open form, and the value of `counts.subjects` when it was opened. Opening another run closes
+    /// the form.
     open: Option<(usize, u64)>,
 }
 
@@ -31,7 +32,7 @@ pub fn open(context: &RunContext, from_start: bool) {
     if context.change(PageState::refuses_replay) {
         return;
     }
-    // The link is that of this moment, so the run waits while the dialog is open.
+    // The link points to the current moment, so the run is paused while the dialog is open.
     context.change(PageState::pause);
     let run = context.read().open_run();
     let subject = (run.lesson_id().to_owned(), run.task());
@@ -75,7 +76,7 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
         let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());
     });
     let mut link = context.read().link();
-    // The other paths lead to what only this browser has.
+    // Any other `path` leads back to data that only this browser has.
     link.path.take_if(|path| *path != PathId::Interview);
     let address = form
         .fragment(link)
@@ -153,7 +154,7 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
     }
 }
 
-/// The callback of a field, which changes its part of the form.
+/// Creates the callback of a field, which applies `set` to the form and emits the result.
 fn edit<T: 'static>(form: &HandoutForm, on_edit: &Callback<HandoutForm>, set: fn(&mut HandoutForm, T)) -> Callback<T> {
     let form = form.clone();
     on_edit.reform(move |value| {

@@ -11,11 +11,11 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct QrOfferProps {
     pub link: AttrValue,
-    /// The task is projected beside the code.
+    /// The task that is projected beside the QR code.
     pub task: Task,
 }
 
-/// The code, or why there is none.
+/// Shows the QR code of a link, or explains why there is none.
 #[partitura_component::component]
 pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     let is_projected = use_state(|| false);
@@ -76,7 +76,7 @@ pub fn only_here() -> Option<Html> {
     is_local.then(|| warning("This address works only on this computer. Publish the page for a class."))
 }
 
-/// The code is black on white in both themes, because some scanners need that.
+/// Renders a QR code. It is black on white in both themes, because some scanners need that.
 pub fn code(picture: &QrPicture) -> Html {
     let size = picture.size;
     html! {

@@ -1,4 +1,4 @@
-//! The fields of the calculator: one for each row of its table.
+//! The form of the sizing calculator, with a field for each `SizingInput`.
 
 use crate::browser::{focus, media};
 use crate::components::form::note;
@@ -9,10 +9,10 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The fields as the person has spelled them.
+/// The contents of the fields, as the user typed them.
 #[derive(Clone, PartialEq)]
 pub(super) struct TypedInputs {
-    /// By the name of the input.
+    /// The text of each field, keyed by the name of the input.
     texts: ShortMap<&'static str, AttrValue>,
     /// The last valid value of each field.
     pub(super) last_valid: SizingInputs,
@@ -62,7 +62,7 @@ pub(super) fn SizingForm(SizingFormProps { typed, remarks }: &SizingFormProps) -
     let is_wide = *use_state(|| media("(min-width: 821px)").is_some_and(|query| query.matches()));
     use_effect_with((), move |()| {
         if is_wide {
-            // Later, because the dialog around this form is not open yet.
+            // Deferred, because the dialog around this form is not open yet.
             spawn_local(async { focus(&field_id(&SizingInput::ALL[0])) });
         }
     });

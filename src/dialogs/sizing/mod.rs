@@ -1,4 +1,4 @@
-//! The dialog *How big a cluster?* Its formulas and its words are in `partitura_advisor::sizing`.
+//! The dialog *How big a cluster?* Its formulas and texts are in `partitura_advisor::sizing`.
 
 mod form;
 mod results;
@@ -12,12 +12,12 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
 
-/// What the run has filled in.
+/// The initial inputs of the calculator, usually taken from the open run.
 #[derive(Clone, PartialEq)]
 struct RunInputs {
     inputs: SizingInputs,
     remarks: AttrValue,
-    /// The subject that the dialog was opened for. Another run closes it.
+    /// The value of `counts.subjects` when the dialog was opened. Opening another run closes the dialog.
     subject: u64,
 }
 
@@ -30,7 +30,7 @@ pub fn open(context: &RunContext) {
     open_with(context, inputs, remarks.join(" ").into());
 }
 
-/// Opens the calculator with its usual numbers.
+/// Opens the calculator with its default inputs.
 pub fn open_without_run(context: &RunContext) {
     open_with(context, SizingInputs::default(), AttrValue::default());
 }
@@ -45,7 +45,7 @@ fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
             subject,
         },
     );
-    // After a menu has closed and returned the focus, because the dialog returns it to the same place.
+    // Deferred until a closing menu has restored the focus, so that the dialog later returns it to the same element.
     spawn_local(async move { dispatch.set(OpenCalculator(Some(start))) });
 }
 

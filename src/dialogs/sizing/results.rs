@@ -7,7 +7,8 @@ use partitura_advisor::sizing::{BrokerBar, ClusterSize, SizeMetric, SizingFormul
 use partitura_format::counted;
 use yew::prelude::*;
 
-/// With more brokers, the cells of a bar would be narrower than their gaps on a phone.
+/// The maximum number of brokers for which a bar is divided into cells. With more, the cells would be narrower than
+/// their gaps on a phone.
 const MAX_CELLS: u64 = 30;
 
 #[derive(PartialEq, Properties)]

@@ -1,4 +1,5 @@
-//! Loads and opens *Your cluster*, which is a program of its own (`src/cluster`). The two speak by events of the window.
+//! Loads and opens *Your cluster*, which is a separate program (`src/cluster`). The app and that program communicate
+//! through window events.
 
 use crate::browser::{announce, has_cluster_request, start_program, take_cluster_request};
 use crate::components::button::button;
@@ -11,20 +12,20 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Store, use_selector, use_store};
 
-/// From `static/boot.js`: the person has dropped files, or has pressed the button of the start page.
+/// The event that `static/boot.js` sends when the user drops files or presses the button on the start page.
 const ASKED: &str = "your-cluster";
-/// To the program: it is to open its dialog, and to read the files that were dropped.
+/// The event that tells the program *Your cluster* to open its dialog and read the dropped files.
 pub const OPEN: &str = "cluster-open";
-/// From the program: the person has closed its dialog.
+/// The event that the program *Your cluster* sends when the user closes its dialog.
 pub const CLOSED: &str = "cluster-closed";
-/// From the program: the person has followed a link to a run.
+/// The event that the program *Your cluster* sends when the user follows a link to a run.
 pub const LEFT: &str = "cluster-left";
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct ClusterState {
     /// How often the dialog was asked for since it was closed.
     requests: u32,
-    /// The person has left the start page for a run, and finds the dialog open again on return.
+    /// Whether the dialog reopens on the start page, because the user left it there by a link to a run.
     opens_at_start: bool,
 }
 
@@ -34,7 +35,7 @@ pub fn open(context: &RunContext) {
         context.execute(Intent::TogglePlay);
     }
     let dispatch = context.dispatch::<ClusterState>();
-    // After a menu has closed and returned the focus, because the dialog returns it to the same place.
+    // Deferred until a closing menu has restored the focus, so that the dialog later returns it to the same element.
     spawn_local(async move { dispatch.reduce_mut(|state| state.requests += 1) });
 }
 
@@ -44,14 +45,14 @@ pub fn use_is_open() -> bool {
     *use_selector(|state: &ClusterState| state.requests > 0)
 }
 
-/// Draws the dialog only while its program is on the way.
+/// Loads the program *Your cluster* on request. Shows a placeholder dialog while it loads, or if loading fails.
 #[partitura_component::component]
 pub fn ClusterDialog() -> Html {
     let ((state, dispatch), context) = (use_store::<ClusterState>(), use_run(Pace::Still));
     use_effect_with(context.read().layout.is_at_start, {
         let dispatch = dispatch.clone();
         move |&is_at_start| {
-            // The start page can ask before the app is there.
+            // The start page can request the dialog before the app has loaded.
             if has_cluster_request() || is_at_start && dispatch.get().opens_at_start {
                 dispatch.reduce_mut(|state| (state.requests, state.opens_at_start) = (1, false));
             }

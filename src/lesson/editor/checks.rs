@@ -1,4 +1,5 @@
-//! *Preview*, *Save as a file* and *Hand out*. Each first makes the checks of `partitura check`, in the worker.
+//! The editor's actions *Preview*, *Save as a file* and *Hand out*. Each first runs the checks of `partitura check` in
+//! the worker.
 
 use super::handle::EditorHandle;
 use super::state::{FocusTarget, Message};
@@ -70,7 +71,8 @@ impl EditorHandle {
         });
     }
 
-    /// The mistakes of the draft. `None` if the author has turned to something else meanwhile.
+    /// Checks the draft, and returns its errors. Returns `None` if check `number` was superseded or the editor was
+    /// closed meanwhile.
     async fn check(&self, number: u64) -> Option<Result<Vec<DraftMistake>, String>> {
         loop {
             let (file, mistakes) = self.with_draft(|draft| (draft.file(), draft.mistakes()))?;

@@ -61,7 +61,8 @@ impl Fields<'_> {
         }
     }
 
-    /// The ends of a range, or each value of a list and an empty field for one more.
+    /// Renders the fields for a control's values: the bounds and step of a range, or each value of a list plus an empty
+    /// field to add one.
     fn value_fields(&self, values: &FieldPath) -> Html {
         if self.draft.is_table(values) {
             let ends = [("From", "from"), ("To", "to"), ("In steps of", "by")];

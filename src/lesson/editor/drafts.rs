@@ -1,4 +1,4 @@
-//! The part *Drafts*: opens another draft, a new one or a file, and deletes the open one.
+//! The editor's section *Drafts*: opens another draft, a new one or a file, and deletes the open draft.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -31,7 +31,7 @@ pub(super) fn DraftsForm() -> Html {
         use_store_value::<EditorState>(),
     );
     let field = use_node_ref();
-    // To read all drafts takes too long for each typed letter.
+    // The list is memoized, because reading all drafts on every keystroke is too slow.
     let key = state.open.as_ref().map(|open| open.key().to_owned());
     let visible = state
         .open
@@ -62,7 +62,7 @@ pub(super) fn DraftsForm() -> Html {
         let field = field.clone();
         move |_| {
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                // The same file may be chosen again, after it was changed.
+                // Clears the input, so that the same file can be chosen again after it was edited.
                 field.set_value("");
                 field.click();
             }

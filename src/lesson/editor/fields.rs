@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use yew::props;
 
-/// What the forms show, and the way to change it.
+/// The context for rendering the editor's forms: the draft, the editor's state, and the handle that changes them.
 #[derive(Clone, Copy)]
 pub(super) struct Fields<'a> {
     pub editor: &'a EditorHandle,
@@ -49,7 +49,7 @@ impl Fields<'_> {
         html! { <NumberField ..self.number_props(label, path) /> }
     }
 
-    /// A button that removes what is at that path. `what` names it in the message.
+    /// Renders a button that removes the value at `path` from the draft. `what` names that value in the undo message.
     pub(super) fn remover(&self, text: &'static str, what: &'static str, path: &FieldPath) -> Html {
         let path = path.clone();
         let remove = self
@@ -58,7 +58,7 @@ impl Fields<'_> {
         html! { <div class="stack-row">{ button("ghost", "").on(remove).text(text) }</div> }
     }
 
-    /// A part that can be folded away. `aside` stands at the right of its title.
+    /// Renders a collapsible section of the form. `aside` is shown to the right of its title.
     pub(super) fn part(&self, name: &str, title: &str, aside: &str, content: Html) -> Html {
         let ontoggle = self.editor.callback(|editor, event: Event| {
             let part = event.target_unchecked_into::<Element>();

@@ -1,4 +1,4 @@
-//! Moves the keyboard to a field or a button of the editor.
+//! Moves the keyboard focus to a field or a button of the editor.
 
 use super::handle::EditorHandle;
 use super::state::FocusTarget;
@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlElement};
 use yew::NodeRef;
 
 impl EditorHandle {
-    /// Carries out the wish in the state. Call it after the forms are drawn.
+    /// Applies the pending focus request in the editor's state. Call it after the forms are rendered.
     pub(super) fn move_focus(&self, root: &NodeRef) {
         let (Some(target), Some(root)) = (self.state().focus.clone(), root.cast::<Element>()) else {
             return;
@@ -31,7 +31,7 @@ fn find(root: &Element, selector: &str) -> Option<Element> {
     root.query_selector(selector).ok()?
 }
 
-/// The field at that path. If there is none, the first one of the nearest table around it.
+/// Finds the field at `path`, or else the first field of the nearest enclosing TOML table.
 fn nearest_field(root: &Element, path: FieldPath) -> Option<Element> {
     let near = std::iter::successors(Some(path), FieldPath::parent).find_map(|path| {
         find(root, &format!(r#"[data-field="{path}"], [data-field^="{path}."]"#))
@@ -40,7 +40,8 @@ fn nearest_field(root: &Element, path: FieldPath) -> Option<Element> {
     near.or_else(|| find(root, ".field"))
 }
 
-/// Unfolds the parts around a field, and folds all others. Each part then reports its new state.
+/// Expands the sections that contain `field`, and collapses all others. Their `toggle` events then update the editor's
+/// state.
 fn unfold_only(root: &Element, field: &Element) {
     let Ok(parts) = root.query_selector_all("details") else {
         return;

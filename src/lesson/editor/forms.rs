@@ -13,7 +13,7 @@ const SPEEDS: [&str; 11] = [
     "1/100", "1/50", "1/20", "1/10", "1/5", "1/2", "1×", "2×", "5×", "10×", "100×",
 ];
 
-/// To the nearest hundredth of a second: `4.25 s`.
+/// Formats a time to the nearest hundredth of a second: `4.25 s`.
 fn seconds(at_us: Micros) -> String {
     time_exact(at_us.saturating_add(5_000) / 10_000 * 10_000)
 }
@@ -103,12 +103,12 @@ impl Fields<'_> {
             if title.is_empty() { "Without a title" } else { &title }
         );
         let form = self.part(&step.to_string(), &title, &seconds(start_us), content);
-        // Not every browser gives the focus to what is clicked.
+        // Handles `pointerdown` as well as `focusin`, because not every browser focuses a clicked element.
         let picture = editor.on(move |editor| editor.picture_step(index));
         html! { <div class="editor-step" onfocusin={picture.reform(drop)} onpointerdown={picture.reform(drop)}>{ form }</div> }
     }
 
-    /// `otherwise` names the speed of a file without the field.
+    /// Renders a selector for the playback speed. `otherwise` labels the option that leaves the speed unset.
     pub(super) fn speed_field(&self, label: &str, otherwise: &str, path: &FieldPath) -> Html {
         let field = self.text_props(label, path);
         let own = Some(field.value.as_str()).filter(|speed| !speed.is_empty() && !SPEEDS.contains(speed));
@@ -121,7 +121,7 @@ impl Fields<'_> {
         html! { <SelectField {label} {options} {value} {name} on_choose={field.on_input} /> }
     }
 
-    /// The list of all that happens in the run.
+    /// Renders the draft's script: the list of all actions in the run.
     pub(super) fn script_form(&self) -> Html {
         let script = self.draft.script();
         let item = |entry: &ScriptEntry| {

@@ -1,4 +1,4 @@
-//! The way from a button or a field to the editor's state and to the run.
+//! The handle through which buttons and fields change the editor's state and the run.
 
 use super::state::{EditorState, FocusTarget, Message};
 use crate::context::RunContext;
@@ -6,7 +6,7 @@ use partitura_lesson::{Draft, FieldPath};
 use std::rc::Rc;
 use yew::Callback;
 
-/// All that the editor can do is a method of this.
+/// A handle to the editor. Every operation of the editor is a method of this type.
 #[derive(Clone, PartialEq)]
 pub(super) struct EditorHandle {
     pub context: RunContext,
@@ -38,7 +38,7 @@ impl EditorHandle {
         Callback::from(move |event| act(&editor, event))
     }
 
-    /// A callback that needs nothing of its event.
+    /// Creates a callback that gets this handle and ignores its event.
     pub(super) fn on<E>(&self, act: impl Fn(&Self) + 'static) -> Callback<E> {
         self.callback(move |editor, _| act(editor))
     }
@@ -57,7 +57,8 @@ impl EditorHandle {
         self.update(|state| state.message = message);
     }
 
-    /// Removes a part of the lesson. It can be put back until the next change.
+    /// Removes a part of the lesson, and offers to undo that until the next change. `what` names the part in the
+    /// message.
     pub(super) fn remove(&self, what: &str, remove: impl FnOnce(&mut Draft)) {
         self.update(|state| {
             let before = state.edit(|draft| {
@@ -89,7 +90,7 @@ impl EditorHandle {
         self.replay();
     }
 
-    /// Moves a step whose start was changed to its place. The cursor follows it.
+    /// Re-sorts the steps after the start time of step `changed` was edited. The focus follows that step.
     pub(super) fn sort_steps(&self, changed: usize) {
         self.update(|state| {
             let Some(indexes) = state.edit(Draft::sort_steps).filter(|indexes| !indexes.is_sorted()) else {

@@ -1,4 +1,4 @@
-//! What a step marks. The author clicks a part of the picture, and gives it a label.
+//! The form for the highlights of a step. The author clicks a part of the picture, and gives it a label.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -15,7 +15,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 impl EditorHandle {
-    /// Stops the run in the clip of that step, and lets the next click on the picture mark a part.
+    /// Pauses the run within the clip of `step`, so that the next click on the picture highlights a part.
     fn begin_marking(&self, step: usize) {
         self.context.change(PageState::pause);
         let clip = self.with_draft(|draft| draft.step_start(step)..=draft.step_end(step));
@@ -85,7 +85,7 @@ struct PartChooserProps {
     editor: EditorHandle,
 }
 
-/// Takes the click on a part of the picture. For the keyboard, it lists the same parts.
+/// Lets the author choose a part of the picture to highlight: by clicking it, or from a list for keyboard users.
 #[partitura_component::component]
 fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
     use_run(Pace::Panel);
@@ -95,7 +95,7 @@ fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
         move || names.set(names_in_the_picture())
     });
     use_effect_with(editor.clone(), |editor| {
-        // The part itself must not get the click.
+        // Listens in the capture phase, so that the clicked part does not handle the click itself.
         let (editor, first) = (editor.clone(), EventListenerOptions::run_in_capture_phase());
         let clicks = EventListener::new_with_options(&document(), "click", first, move |event| {
             if let Some(name) = event.target().and_then(|area| name_of(area.dyn_ref()?)) {

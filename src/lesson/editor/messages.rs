@@ -45,7 +45,7 @@ pub(super) fn view(editor: &EditorHandle, state: &EditorState) -> Html {
     }
 }
 
-/// A click on a mistake leads to its field.
+/// Lists the errors of the draft. A click on one focuses its field.
 fn mistake_list(editor: &EditorHandle, mistakes: &[DraftMistake]) -> Html {
     let item = |mistake: &DraftMistake| {
         let field = FocusTarget::Field(mistake.path.clone());

@@ -1,4 +1,5 @@
-//! The metric of a step, and the few measures that change in the step. The form of a question offers them, too.
+//! The form for the metric of a step, which suggests the few metrics that change during the step. The form of a
+//! question suggests them, too.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -10,10 +11,10 @@ use partitura_lesson::{FieldPath, Metric};
 use partitura_run::measure_change::MeasureChange;
 use yew::prelude::*;
 
-/// What changes in the step that the author works on.
+/// The state of the search for metrics that change during the step being edited.
 #[derive(Default, Clone, PartialEq)]
 pub(super) enum StepChanges {
-    /// No form needs it.
+    /// Not computed, because no form needs the changes.
     #[default]
     Unknown,
     Playing,
@@ -25,7 +26,8 @@ fn part_name(step: usize) -> String {
     format!("figure.{step}")
 }
 
-/// Plays the step that the author works on in the worker, whenever a form needs its changes and its run is another one.
+/// Finds the metrics that change in the step being edited, by playing it in the worker. Runs only while a form needs
+/// them, and again when the step's run changes.
 #[hook]
 pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
     let (step, path) = (state.pictured_step(), FieldPath::step(state.pictured_step()));
@@ -47,7 +49,7 @@ pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
 }
 
 impl StepChanges {
-    /// A button for each measure. `chosen` is the name of the one that counts now.
+    /// Renders a button for each metric that changes. `chosen` is the name of the selected one.
     pub(super) fn view(&self, chosen: &str, on_choose: &Callback<String>) -> Html {
         let choice = |change: &MeasureChange| {
             let name = change.name.clone();

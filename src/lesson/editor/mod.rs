@@ -1,5 +1,5 @@
-//! The editor for lessons. While it is open, the page plays the run of a draft without its steps. Each change of that
-//! run and each typed letter goes into the draft at once. The rules are those of `partitura_lesson::Draft`.
+//! The lesson editor. While it is open, the page plays the run of a draft without its steps. Each change to that run
+//! and each keystroke goes into the draft at once. The editing rules are in `partitura_lesson::Draft`.
 
 mod checks;
 mod control;
@@ -32,8 +32,8 @@ use state::EditorState;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-/// What the editor does also while it is out of sight: it follows the run, comes back after a reload, and warns before
-/// a draft is lost.
+/// Runs the editor's effects that are needed even while it is hidden: records changes of the run, reopens the editor
+/// after a reload, and warns before an unsaved draft is lost.
 #[hook]
 pub fn use_editor() {
     let context = use_run(Pace::Still);

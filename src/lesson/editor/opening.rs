@@ -19,7 +19,7 @@ pub fn open(context: &RunContext) {
     }
 }
 
-/// Starts a draft from the open lesson, with the person's changes.
+/// Opens the editor on a copy of the open lesson, including the user's changes.
 pub fn open_copy(context: &RunContext) {
     let editor = EditorHandle::new(context);
     spawn_local(async move {
@@ -145,7 +145,7 @@ impl EditorHandle {
             self.show(file, 0, None);
         }
         self.context.change(|page| page.set_editing(false));
-        // The header may be drawn again first.
+        // Deferred, because the header may be rendered again first.
         spawn_local(async {
             if let Ok(Some(lessons)) = gloo::utils::document().query_selector(".lessons") {
                 let _ = lessons.unchecked_into::<HtmlElement>().focus();

@@ -1,4 +1,5 @@
-//! What a step shows: the form for its view and its details, and the same on the stage while the author works on it.
+//! The form for the view and the details that a step shows, and their live preview in the picture while the author
+//! edits the step.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -10,12 +11,12 @@ use partitura_lesson::{Detail, FieldPath, ViewId};
 use partitura_run::playback::DraftedStep;
 use yew::prelude::*;
 
-/// Gives the stage the view, the details and the marks of the step that the author works on. So it shows what the class
-/// will see.
+/// Applies the view, the details and the highlights of the step being edited to the picture, so that the author sees
+/// what the class will see.
 #[hook]
 pub(super) fn use_step_picture(state: &EditorState) {
     let context = use_run(Pace::Still);
-    // The draft's run is opened again after most steps of the work, and starts with a plain picture then.
+    // Most editing actions reopen the draft's run, which resets the picture, so the effects depend on this counter.
     let opened = context.read().counts.subjects;
     let draft = state
         .open
@@ -37,7 +38,7 @@ pub(super) fn use_step_picture(state: &EditorState) {
     let view = draft.and_then(|draft| ViewId::named(draft.step_view(step)).ok());
     let is_recording = state.recorded.is_some();
     use_effect_with((view, step, opened), move |(view, ..)| {
-        // While a step is recorded, it takes its view from the stage.
+        // While a step is being recorded, it takes its view from the screen, not the reverse.
         if let Some(view) = view.filter(|_| !is_recording) {
             context.open_view(view);
         }

@@ -1,4 +1,4 @@
-//! The form of a question. The author says what is counted, and the run decides which answer is right.
+//! The form of a question. The author chooses the metric, and the run decides which answer is right.
 
 use super::fields::Fields;
 use super::handle::EditorHandle;
@@ -131,11 +131,11 @@ struct MeasureFormProps {
     changes: StepChanges,
 }
 
-/// Chooses what all these checkpoints count, and shows its value.
+/// The form that chooses the metric for all the given checkpoints, and can show its value in the run.
 #[partitura_component::component]
 fn MeasureForm(props: &MeasureFormProps) -> Html {
     let (step, counted) = (props.step, &props.counted);
-    // A result is shown for as long as the form asks the same.
+    // The result is shown only while the step and the metric are those that it was computed for.
     let result = use_state(|| (step, Counted::default(), String::new()));
     let shown = if (result.0, &result.1) == (step, counted) {
         result.2.as_str()

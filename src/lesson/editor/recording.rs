@@ -8,7 +8,7 @@ use partitura_lesson::{Draft, FieldPath, Speed, StepRecording};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 
-/// A new cluster has its topic and its group after this time.
+/// The simulated time after which a new cluster has its topic and its group.
 const READY_US: Micros = 4_000_000;
 
 fn recording(page: &PageState) -> StepRecording {
@@ -41,7 +41,7 @@ impl EditorHandle {
         true
     }
 
-    /// Plays the run of the draft until that moment. What was done so far is its script from now on.
+    /// Replays the draft's run up to `at_us`. The actions recorded so far are now part of its script.
     pub(super) fn go_to(&self, at_us: Micros) {
         let Some(run) = self.with_draft(Draft::only_run) else {
             return;
@@ -58,13 +58,13 @@ impl EditorHandle {
         }
     }
 
-    /// Plays the run of the draft again, until the moment on the page.
+    /// Replays the draft's run up to the current moment.
     pub(super) fn replay(&self) {
         let now_us = recording(&self.context.read()).now_us;
         self.go_to(now_us);
     }
 
-    /// Shows the forms, and the run where the next step would start.
+    /// Shows the forms, and moves the run to where the next step would start.
     pub(super) fn show_forms(&self) {
         self.update(|state| {
             (state.is_preview, state.message) = (false, Message::None);
@@ -73,7 +73,7 @@ impl EditorHandle {
         self.go_to(self.with_draft(Draft::end_of_steps).unwrap_or(0).max(READY_US));
     }
 
-    /// Puts the changes of the run into the draft, and lets the recorded step last until now.
+    /// Records the changes of the run in the draft, and extends the step being recorded to the current moment.
     pub(super) fn follow_run(&self) {
         let (page, state) = (self.context.read(), self.state());
         let Some(followed) = state.followed.as_ref().filter(|_| page.layout.is_editing) else {
@@ -94,7 +94,7 @@ impl EditorHandle {
         }
         if let Some(step) = state.recorded {
             self.update(|state| {
-                // The warning about a change outlasts the next click.
+                // Keeps a warning about a change, which the next edit would otherwise clear.
                 let message = std::mem::take(&mut state.message);
                 state.edit(|draft| draft.record_step(step, &recording(&page)));
                 if matches!(message, Message::Warning(_)) {

@@ -5,7 +5,7 @@ use crate::components::button::button;
 use crate::components::form::note;
 use yew::prelude::*;
 
-/// The lessons of the five subjects.
+/// The lessons that a new draft can start from, as pairs of lesson id and button label.
 const STARTERS: [(&str, &str); 4] = [
     ("where-does-my-key-go", "Keys to partitions"),
     ("celebrity-ad", "Hot partitions, salting"),

@@ -1,4 +1,4 @@
-//! What the editor remembers. It outlives the component, which is not on the page in each view.
+//! The state of the editor. It outlives the component, which is not mounted in every view.
 
 use super::metric::StepChanges;
 use super::storage::BrowserStorage;
@@ -10,32 +10,32 @@ use yewdux::{Context, Store};
 #[derive(Default, Clone)]
 pub(super) struct EditorState {
     pub drafts: DraftStore<BrowserStorage>,
-    /// The draft in the forms.
+    /// The draft that is being edited.
     pub open: Option<StoredDraft>,
-    /// Whether the browser has refused to store it.
+    /// Whether the browser has refused to store the open draft.
     pub is_refused: bool,
     /// The index of the step that is being recorded.
     pub recorded: Option<usize>,
     /// The index of the step whose form was used last.
     pub pictured: Option<usize>,
-    /// Whether the next click on the picture marks a part for that step.
+    /// Whether the next click on the picture adds a highlight to the step being edited.
     pub is_marking: bool,
-    /// What changes in that step.
+    /// The metrics that change during the step being edited.
     pub changes: StepChanges,
-    /// The plan on the page, as far as the draft has it. `None` if the run on the page is not that of the draft: in a
-    /// preview, or if the draft cannot be played.
+    /// The plan of the run on the page, as last recorded in the draft. `None` if the page does not play the draft's
+    /// run: in a preview, or if the draft cannot be played.
     pub followed: Option<Plan>,
     pub is_preview: bool,
     pub message: Message,
-    /// The names of the parts that are unfolded.
+    /// The names of the form sections that are expanded.
     pub unfolded: BTreeSet<String>,
-    /// Where the keyboard goes when the forms are drawn next.
+    /// The element to focus after the next render.
     pub focus: Option<FocusTarget>,
     /// Counts the checks that were started or given up. Only the latest one has an effect.
     pub checks: u64,
 }
 
-/// What stands above the buttons.
+/// The message above the editor's buttons.
 #[derive(Default, Clone)]
 pub(super) enum Message {
     #[default]
@@ -57,7 +57,7 @@ pub(super) enum Message {
 
 #[derive(Clone)]
 pub(super) enum FocusTarget {
-    /// *Record a step*, or what stands in its place.
+    /// The button *Record a step*, or the one that currently replaces it.
     MainButton,
     /// The dialog *Share*. The main button gets the focus first, so that the dialog can return it there.
     Share,
@@ -76,7 +76,7 @@ impl Store for EditorState {
 }
 
 impl EditorState {
-    /// Changes the open draft, stores it, and brings the message up to date.
+    /// Changes the open draft, stores it, and updates the message. Returns `None` if no draft is open.
     pub(super) fn edit<R>(&mut self, change: impl FnOnce(&mut Draft) -> R) -> Option<R> {
         let open = self.open.as_mut()?;
         let result = change(&mut open.draft);
@@ -94,7 +94,7 @@ impl EditorState {
         Some(result)
     }
 
-    /// The index of the step whose picture the stage has: the one that the author works on, or else the last one.
+    /// Returns the index of the step that the picture shows: the step being recorded or edited, or else the last one.
     pub(super) fn pictured_step(&self) -> usize {
         let last = self
             .open

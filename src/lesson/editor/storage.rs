@@ -1,4 +1,4 @@
-//! What the editor keeps in the browser.
+//! The editor's use of browser storage: the drafts, and whether the editor is open.
 
 use crate::browser::storage;
 use gloo::utils::window;
@@ -6,10 +6,10 @@ use partitura_lesson::DraftStorage;
 use web_sys::Storage;
 use web_sys::js_sys::{Math, Reflect};
 
-/// Set for this tab while the editor is open, so that it is back after a reload.
+/// The session storage key that is set while the editor is open, so that it reopens after a reload.
 const EDITING: &str = "partitura.editing";
 
-/// The browser's `localStorage`, which can refuse each use.
+/// The browser's `localStorage`. Any access to it can fail.
 #[derive(Default, Clone)]
 pub(super) struct BrowserStorage;
 
@@ -48,7 +48,8 @@ pub(super) fn remember_editing(is_editing: bool) {
     });
 }
 
-/// A link that is opened in the same tab is no reload, and stays as it is.
+/// Whether the editor was open before this page was reloaded. Opening a link in the same tab does not count as a
+/// reload.
 pub(super) fn was_editing_before_reload() -> bool {
     let navigation = window()
         .performance()

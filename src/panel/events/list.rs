@@ -11,7 +11,6 @@ use yew::{Callback, Html, Properties, html};
 pub struct EventListProps {
     /// The events, the newest first.
     pub rows: Rc<[EventRow]>,
-    /// The current filter.
     pub filter: EventFilter,
     /// The only element whose events are listed, as text. `None` if the list covers the whole cluster.
     pub about: Option<String>,

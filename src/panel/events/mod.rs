@@ -22,7 +22,7 @@ use yewdux::{Store, use_store};
 #[derive(Default, Clone, PartialEq, Store)]
 struct EventsState {
     filter: EventFilter,
-    /// The causes that are shown in place of the list, with the subject that they are for.
+    /// The causes shown instead of the event list, with the value of `counts.subjects` for which they are valid.
     explained: Option<(u64, Rc<Explanation>)>,
 }
 
@@ -46,7 +46,7 @@ pub fn show_causes_by_id(context: &RunContext, id: EventId) {
     }
 }
 
-/// Opens the panel with all events of a thing in the picture.
+/// Opens the panel with all events of one element of the picture.
 pub fn show_events_of(context: &RunContext, target: Target) {
     context.dispatch().set(EventsState {
         filter: EventFilter::All,

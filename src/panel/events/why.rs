@@ -9,7 +9,7 @@ use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, KeyboardEvent, Properties, html, use_effect_with, use_node_ref};
 
-/// Properties of the panel.
+/// The properties of the panel *Why did this happen?*
 #[derive(PartialEq, Properties)]
 pub struct WhyProps {
     /// The explanation on display.

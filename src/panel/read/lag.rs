@@ -6,7 +6,7 @@ use partitura_scene::panel::lag::{LagRow, cures, rows, sum};
 use std::iter::once;
 use yew::{Html, html};
 
-/// Renders the table, folded to its sum at first because it can be long.
+/// Renders the consumer lag of each partition. The table can be long, so it starts collapsed and shows only the total.
 pub fn lag_table(drains: &[Drain]) -> Html {
     if drains.is_empty() {
         return Html::default();
@@ -37,7 +37,7 @@ pub fn lag_table(drains: &[Drain]) -> Html {
     }
 }
 
-/// The metrics, and below them the reason why the lag is never gone.
+/// Returns the table rows for one `LagRow`: its metrics and, if the lag never drains, the reason below them.
 fn lines(row: &LagRow) -> impl Iterator<Item = TableRow> + use<> {
     let metrics = [&row.lag, &row.in_per_s, &row.out_per_s, &row.gone].map(TableCell::new);
     let metrics = TableRow::new(once(TableCell::heading(&row.name)).chain(metrics))

@@ -17,7 +17,8 @@ use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct ReadState {
-    /// The subject that the person has chosen, and the wish of the lesson that this replaces.
+    /// The key that the user has chosen as the filter, and the number of the lesson's request (`read_key`) that this
+    /// choice overrides.
     chosen: Option<(Option<KeyId>, u64)>,
 }
 
@@ -45,9 +46,9 @@ pub(super) fn ReadPanel() -> Html {
     })
 }
 
-/// What the panel shows, and its callbacks.
+/// The data and callbacks from which the panel *Read* is rendered.
 struct Shown {
-    /// Whether only real clients read.
+    /// Whether the group has only real clients as consumers.
     is_real_group: bool,
     /// The last records in processing order.
     rows: Rc<[ReadRow]>,
@@ -55,11 +56,11 @@ struct Shown {
     drains: Rc<[Drain]>,
     /// Total number of processed records.
     processed: u64,
-    /// Number of late records among them.
+    /// The number of records processed out of order.
     late: u64,
-    /// The subjects in the filter.
+    /// The keys that the filter offers, each with its label.
     subjects: Rc<[(KeyId, String)]>,
-    /// The subject selected in the filter; `None` for all.
+    /// The key selected in the filter, or `None` for all records.
     about: Option<KeyId>,
     /// Called when the user changes the filter.
     on_about: Callback<Option<KeyId>>,

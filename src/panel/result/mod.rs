@@ -28,7 +28,8 @@ use yewdux::{Store, use_store};
 struct ResultState {
     /// The column whose records are listed.
     column: Option<LedgerColumn>,
-    /// The first result and the trial that is compared with it, with the version of the run that they are for.
+    /// The version of the run (`counts.versions`) for which this is valid, the first result, and the trial that is
+    /// compared with it.
     tried: Option<(u64, Rc<KeptResult>, Trial)>,
 }
 
@@ -110,32 +111,33 @@ pub(super) fn try_with(context: &RunContext, trial: Trial) {
     });
 }
 
-/// What the panel shows, and its callbacks.
+/// The data and callbacks from which the panel *Result* is rendered.
 struct Shown {
-    /// Why the design falls behind, and what helps.
+    /// The headline of the design's bottleneck and the advice for it, if there is one.
     behind: Option<(String, &'static str)>,
-    /// Whether that is the lag of the shown group.
+    /// Whether the bottleneck is a growing lag of the shown group.
     has_growing_lag: bool,
     /// The current virtual time.
     now_us: Micros,
     /// The metrics of this run.
     metrics: ResultMetrics,
-    /// Whether the run has two regions.
+    /// The symptoms that the scenario causes on purpose.
     intended: IntendedSymptoms,
+    /// Whether the run has a second region, to which topics are mirrored.
     has_regions: bool,
-    /// Whether only real clients read, of which no broker knows what they have processed.
+    /// Whether the group has only real clients as consumers. No broker knows what those have processed.
     is_real_group: bool,
     /// The ledger of the previous run, and the trial that is running now.
     kept: Option<(Rc<KeptResult>, Trial)>,
     /// The trials on offer.
     trials: Rc<[Trial]>,
-    /// The column whose records are listed.
+    /// The ledger column whose records are listed.
     open: Option<LedgerColumn>,
-    /// The first records of that column.
+    /// The first records of the open column.
     rows: Rc<[LedgerRow]>,
-    /// The totals of the most frequent subjects.
+    /// The totals of the most frequent keys.
     merged: Rc<[MergedRow]>,
-    /// Called when the user wants the settings of what falls behind.
+    /// Called when the user opens the settings of the topic and group with the bottleneck.
     on_settings: Callback<()>,
     /// Called when the user opens or closes the list of a column.
     on_open: Callback<Option<LedgerColumn>>,
@@ -238,7 +240,7 @@ fn row(props: &Shown, index: usize, line: &'static ResultLine, now: u64) -> Tabl
     ])
 }
 
-/// Renders the merged totals beside the number of records sent.
+/// Renders a table of the records sent, processed and processed late, for each of the most frequent keys.
 fn merged(rows: &[MergedRow]) -> Html {
     if rows.is_empty() {
         return Html::default();

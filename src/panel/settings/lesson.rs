@@ -1,4 +1,4 @@
-//! The first section of *Settings* after a lesson: its variants, and the settings that it changes.
+//! The first section of *Settings* while a lesson is loaded: the lesson's variants, and the settings that it changes.
 
 use crate::components::button::button;
 use partitura_engine::setup::Setting;

@@ -38,9 +38,9 @@ use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct SettingsState {
-    /// The setting that was asked for last, and a count of these requests.
+    /// The setting that was last requested to be shown, and a counter that tells repeated requests apart.
     sought: Option<(&'static str, u32)>,
-    /// Whether the field of the search is to get the focus.
+    /// Whether the search field should get the focus.
     wants_search: bool,
 }
 
@@ -107,7 +107,7 @@ struct SettingsListProps {
     pub view_id: ViewId,
     /// The values of all settings.
     pub values: Rc<Values>,
-    /// What the lesson changes. It comes first, and not again below.
+    /// The settings and variants of the lesson. They are listed first, and not repeated below.
     pub lesson: Rc<LessonSettings>,
     /// Plays a variant of the lesson.
     pub on_variant: Callback<Trial>,
@@ -179,7 +179,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             />
         }
     };
-    // The keys are lines of a text, which a row cannot show.
+    // The setting for own keys has several lines of text, which an ordinary row cannot show.
     let any_row = |setting: &'static Setting| {
         if props.values.is_design && !Challenge::lets_choose(setting) {
             given(setting, &props.values)
@@ -265,7 +265,7 @@ fn given(setting: &'static Setting, values: &Values) -> Html {
     html! { <p class="setting-note" key={setting.name}>{ text }</p> }
 }
 
-/// Parts are added in the map.
+/// A button that opens the system map, which is where topics are added.
 #[partitura_component::component]
 fn WayToBoard() -> Html {
     let context = use_run(Pace::Still);

@@ -6,7 +6,7 @@ use partitura_format::counted;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
 
-/// Properties of the field.
+/// Properties of the `OwnKeys` component.
 #[derive(PartialEq, Properties)]
 pub struct OwnKeysProps {
     /// The current keys, in the format of the setting.
@@ -17,7 +17,7 @@ pub struct OwnKeysProps {
     pub on_set: Callback<(&'static Setting, String)>,
 }
 
-/// Messages of the field.
+/// Messages of the `OwnKeys` component.
 pub enum OwnKeysMsg {
     /// The text has changed.
     Typed(String),
@@ -25,7 +25,7 @@ pub enum OwnKeysMsg {
     Use,
 }
 
-/// The component of the field.
+/// The text field in which the user enters their own record keys.
 pub struct OwnKeys {
     draft: Option<String>,
 }

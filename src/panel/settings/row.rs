@@ -1,4 +1,4 @@
-//! One setting: its name, value, input controls and facts.
+//! The row of one setting: its name, its input controls, and details such as its range and default.
 
 use crate::components::icon::{Icon, sign};
 use crate::components::term::Term;
@@ -14,10 +14,9 @@ use std::rc::Rc;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, TargetCast, classes, html};
 
-/// Properties of a row.
+/// Properties of the `SettingRow` component.
 #[derive(PartialEq, Properties)]
 pub struct SettingRowProps {
-    /// The setting.
     pub setting: &'static Setting,
     /// The current value.
     pub value: String,
@@ -37,7 +36,7 @@ pub struct SettingRowProps {
     pub on_alike: Callback<(&'static str, Side)>,
 }
 
-/// Messages of a row.
+/// Messages of the `SettingRow` component.
 pub enum SettingRowMsg {
     /// The user is typing or dragging. The value is not applied yet.
     Draft(String),
@@ -45,7 +44,7 @@ pub enum SettingRowMsg {
     Commit(String),
 }
 
-/// The component of one setting.
+/// The component that shows and edits one setting.
 pub struct SettingRow {
     /// The text in the field while it differs from the current value.
     draft: Option<String>,
@@ -67,7 +66,8 @@ impl Component for SettingRow {
         }
     }
 
-    /// Once the person has chosen an option, its attribute `selected` has no effect.
+    /// Syncs the drop-down list with the value, because the `selected` attribute has no effect once the user has chosen
+    /// an option.
     fn rendered(&mut self, _ctx: &Context<Self>, _first_render: bool) {
         let Some(select) = self.select.cast::<HtmlSelectElement>() else {
             return;
@@ -138,7 +138,7 @@ impl Component for SettingRow {
     }
 }
 
-/// The setting's label, which explains itself on hover. Only a real config is set in the font of code.
+/// Renders the setting's label with a tooltip. Only a real Kafka config gets the code font.
 fn name_of(setting: &'static Setting) -> Html {
     let label = setting.label();
     if !setting.is_simulator_only() {
@@ -181,7 +181,7 @@ impl SettingRow {
             SettingKind::Choice(words) => line(self.choice(ctx, id, words, shown)),
             SettingKind::Switch => line(self.choice(ctx, id, &["false", "true"], shown)),
             SettingKind::Distribution => self.distribution(ctx, id, shown, &line),
-            // A text needs a line of its own, because half of it is useless.
+            // A text value gets a line of its own, because it is useless when cut off.
             SettingKind::Keys | SettingKind::Name | SettingKind::Form(_) => html! {
                 <>
                     { line(Html::default()) }
@@ -191,7 +191,8 @@ impl SettingRow {
         }
     }
 
-    /// Renders a list of forms. A form with a variable part also has a text field.
+    /// Renders a drop-down list of the forms that the setting's value can take. A form with parameters also gets a text
+    /// field.
     fn forms(
         &self,
         ctx: &Context<Self>,
@@ -442,7 +443,7 @@ fn whole_millis(min_us: Micros, max_us: Micros) -> Scale {
     }
 }
 
-/// The whole milliseconds of a number that may have decimals.
+/// Parses the integer part of a decimal number of milliseconds. Returns 0 if that part is not a number.
 fn whole(text: &str) -> u64 {
     text.split('.').next().and_then(|whole| whole.parse().ok()).unwrap_or(0)
 }

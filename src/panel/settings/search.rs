@@ -6,12 +6,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The id of the field.
+/// The DOM id of the search field.
 pub(super) const FIELD: &str = "setting-search";
-/// A letter alone finds nearly all settings, and they would take long to draw.
+/// The maximum number of results shown. A single letter matches nearly all settings, which would be slow to render.
 const MAX: usize = 25;
 
-/// `found` is the number of results; `None` without a query.
+/// Renders the search field. `found` is the number of results, or `None` without a query.
 pub(super) fn field(query: &str, found: Option<usize>, on_query: &Callback<String>) -> Html {
     let oninput = on_query.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = {
@@ -57,7 +57,7 @@ fn focus_first_result() {
     }
 }
 
-/// Each result has its description, because that may be why it was found.
+/// Renders the matching settings, each with its description, because the query may have matched that.
 pub(super) fn results(query: &str, found: &[&'static Setting], row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let result = |setting: &&'static Setting| {
         html! { <div class="found-setting" key={setting.name}>{ row(setting) }<p>{ setting.about }</p></div> }

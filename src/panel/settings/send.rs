@@ -6,7 +6,7 @@ use partitura_format::{grouped, signed};
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
 
-/// Properties of the form.
+/// Properties of the `SendForm` component.
 #[derive(PartialEq, Properties)]
 pub struct SendProps {
     /// Number of partitions of the topic.
@@ -17,7 +17,7 @@ pub struct SendProps {
     pub on_act: Callback<Command>,
 }
 
-/// Messages of the form.
+/// Messages of the `SendForm` component.
 pub enum SendMsg {
     /// The key has changed.
     Key(String),
@@ -29,7 +29,7 @@ pub enum SendMsg {
     Send,
 }
 
-/// The component of the form.
+/// The form in which the user enters one record and sends it.
 #[derive(Default)]
 pub struct SendForm {
     key: String,

@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 use yewdux::prelude::*;
 
-/// The chosen subject stays while the person looks at a run.
+/// The subject chosen on the cheat sheet, kept while the user looks at a run.
 #[derive(Clone, Default, PartialEq, Store)]
 struct ChosenSheet(CheatSheet);
 
@@ -21,11 +21,11 @@ pub struct CheatSheetProps {
     pub bank: Rc<QuestionBank>,
     /// The id of the question whose line gets the focus.
     pub line: Option<String>,
-    /// What is wrong with the address.
+    /// An error message about the URL, or empty.
     pub notice: Html,
 }
 
-/// The page. Its parent gives it a new key for another `line`.
+/// Renders the cheat sheet. The parent remounts it with a new key when `line` changes.
 #[partitura_component::component]
 pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
     let chosen = use_dispatch::<ChosenSheet>();
@@ -80,7 +80,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
     }
 }
 
-/// `marked` is there for the line that the address names.
+/// Renders one line of the cheat sheet. `marked` is `Some` for the line that the URL names.
 fn sheet_line(question: &InterviewQuestion, marked: Option<&NodeRef>) -> Html {
     let here = PracticePage::CheatSheet(Some(question.id.clone())).to_string();
     // The browser's Back button then returns to this line.
@@ -101,10 +101,10 @@ fn sheet_line(question: &InterviewQuestion, marked: Option<&NodeRef>) -> Html {
     }
 }
 
-/// Keeps the links inside an element in a PDF, which drops all links to the page that it was printed from. With another
-/// query they count as links to another page.
+/// Returns a ref for an element whose links should survive printing to PDF. A PDF drops links to the page that it was
+/// printed from, so they get a different query string during printing.
 ///
-/// It changes the elements itself, because the browser prints before Yew could draw.
+/// The hook edits the DOM directly, because the browser prints before Yew could render.
 #[hook]
 fn use_links_in_print() -> NodeRef {
     let parent = use_node_ref();

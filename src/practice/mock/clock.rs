@@ -1,4 +1,5 @@
-//! The time that is left, and its pause. Beside the board it also keeps the candidate's design.
+//! The countdown of the mock interview, with its pause button. On the design board, it also saves the candidate's
+//! design.
 
 use super::changing;
 use crate::challenge::note_on_board;

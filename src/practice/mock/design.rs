@@ -1,4 +1,4 @@
-//! The way from the interview to the board.
+//! The design stage of the mock interview, which links to the design board.
 
 use super::changing;
 use crate::challenge::board_address;

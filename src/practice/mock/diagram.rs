@@ -7,14 +7,14 @@ use partitura_exam::plan_of;
 use partitura_scene::design_picture::design_picture;
 use yew::prelude::*;
 
-/// The room for the picture, in CSS pixels. The page scales it to its width.
+/// The picture's width and height on a desktop, in CSS pixels. The page scales it to fit.
 const DESK: (f64, f64) = (760.0, 260.0);
 const PHONE: (f64, f64) = (460.0, 230.0);
 
 #[derive(PartialEq, Properties)]
 pub(super) struct DiagramProps {
     pub challenge: String,
-    /// The file of the design.
+    /// The contents of the design's file.
     pub design: String,
 }
 

@@ -1,4 +1,4 @@
-//! The estimate before the board, and afterwards its arithmetic.
+//! The estimation stage of the mock interview, before the design. Shows the arithmetic once the candidate has answered.
 
 use super::changing;
 use crate::components::button::button;

@@ -1,4 +1,4 @@
-//! The follow-ups about the candidate's design: an answer, and then what was right.
+//! The follow-up questions about the candidate's design. The correct answer is shown after each.
 
 use super::diagram::Diagram;
 use super::{changing, report};
@@ -16,7 +16,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::Store;
 
-/// The last submission with its runs. They stay while the candidate watches one.
+/// A cache of the last submission and its simulated runs, kept while the candidate watches one of them.
 #[derive(Default, PartialEq, Store)]
 struct Played(Option<(Submission, Rc<MockRuns>)>);
 
@@ -34,11 +34,11 @@ async fn runs_of(context: RunContext, design: Submission) -> Result<Rc<MockRuns>
 pub(super) struct AfterDesignProps {
     pub interview: MockInterview,
     pub progress: ProgressHandle,
-    /// Whether it is the interview of this browser, and not that of a link.
+    /// Whether the interview is the user's own, rather than one opened from a shared link.
     pub is_own: bool,
 }
 
-/// Plays the design, and then shows a follow-up or the report.
+/// Simulates the candidate's design, and then shows a follow-up question or the report.
 #[partitura_component::component]
 pub(super) fn AfterDesign(
     AfterDesignProps {

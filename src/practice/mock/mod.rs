@@ -28,7 +28,7 @@ impl Keep for Option<MockInterview> {
     const KEY: &'static str = "partitura.mock";
 }
 
-/// A callback that changes the interview of this browser.
+/// Returns a callback that applies `change` to the mock interview stored in this browser.
 fn changing<E>(context: &RunContext, change: impl Fn(&mut MockInterview, E) + 'static) -> Callback<E> {
     context.callback(move |context, event| {
         context.keep(|kept: &mut Option<MockInterview>| _ = kept.as_mut().map(|one| change(one, event)));
@@ -38,7 +38,7 @@ fn changing<E>(context: &RunContext, change: impl Fn(&mut MockInterview, E) + 's
 #[derive(PartialEq, Properties)]
 pub struct MockPageProps {
     pub progress: ProgressHandle,
-    /// The packed interview of a link to a report.
+    /// The encoded interview, if the URL is a link to a shared report.
     pub shared: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! The report, and the rubric by which it names a level.
+//! The report of the mock interview, and the rubric that decides the candidate's level.
 
 use super::diagram::Diagram;
 use crate::components::button::button;

@@ -1,4 +1,4 @@
-//! The short task, and the questions that the candidate asks about it.
+//! The requirements stage of the mock interview: a short task, and the candidate's clarifying questions.
 
 use super::changing;
 use crate::components::button::button;

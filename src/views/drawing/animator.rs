@@ -1,6 +1,6 @@
-//! What moves in the picture, once a frame: the records on the canvas, and the layout while it changes.
+//! Animates the picture once per frame: the records on the canvas, and layout transitions.
 //!
-//! It asks for frames only while the run plays or something is on its way.
+//! Frames are requested only while the run plays or something is still moving.
 
 use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
@@ -12,35 +12,36 @@ use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::Callback;
 
-/// Finds what is under way in a drawing at the present moment of its run.
+/// A callback that collects the dots and messages that are in flight in a drawing, at the current time of its run.
 pub(super) type FindUnderWay = Rc<dyn Fn(&Drawing, &mut UnderWay)>;
 
-/// The movements of one picture.
+/// The animation state of one picture.
 #[derive(Default)]
 pub(super) struct Animator {
     motion: Motion,
     sprites: Sprites,
     drawing: Option<(Rc<Drawing>, FindUnderWay)>,
-    /// With the theme and the zoom that it was made for.
+    /// The canvas pen, with the theme and the zoom that it was created for.
     pen: Option<(Pen, [Option<String>; 2])>,
     under_way: UnderWay,
     jumps: (u64, u64),
     is_playing: bool,
-    /// Whether the canvas keeps its last picture, because the run is on its way to another moment.
+    /// Whether the canvas keeps its last frame, because the run is seeking.
     pub(super) is_held: bool,
-    /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
+    /// Whether `prefers-reduced-motion` is set. If so, records are drawn at their destinations, and there are no dots.
     is_still: bool,
-    /// Whether records are in flight, or may set off.
+    /// Whether records are in flight, or may start to move.
     has_travellers: bool,
     is_blank: bool,
-    /// Whether the canvas has got its size since the last render.
+    /// Whether the canvas has been sized since the last render.
     is_fitted: bool,
     last_frame_ms: Option<f64>,
     next_frame: Option<AnimationFrame>,
 }
 
 impl Animator {
-    /// Lays out a moment with `make`. `jumps` changes when the run jumps.
+    /// Builds the drawing of the current moment with `make`, and animates the records towards it. `jumps` changes when
+    /// the run jumps, which resets the animation.
     pub(super) fn lay_out(
         &mut self,
         make: impl FnOnce(&mut Motion) -> Drawing,
@@ -61,12 +62,13 @@ impl Animator {
         drawing
     }
 
-    /// Whether that traveller of the last layout is on the canvas. The others stand still, and are SVG.
+    /// Whether the record `tile` of the last layout is in flight, and so drawn on the canvas. Records at rest are SVG.
     pub(super) fn is_in_flight(&self, tile: &Tile) -> bool {
         self.sprites.is_in_flight(tile)
     }
 
-    /// Call this after each render. `redraw` renders the picture again.
+    /// Draws the canvas, and requests a frame if anything moves. Call this after each render. `redraw` renders the
+    /// picture again.
     pub(super) fn show(shared: &Rc<RefCell<Self>>, canvas: &HtmlCanvasElement, redraw: Callback<()>) {
         let mut animator = shared.borrow_mut();
         let root = gloo::utils::document_element();
@@ -114,7 +116,8 @@ impl Animator {
 }
 
 fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
-    /// A hidden tab gets no frames. Its records do not leap when it is shown again.
+    /// The largest time step of one frame. A hidden tab gets no frames, so its records would otherwise jump when it is
+    /// shown again.
     const LONGEST_FRAME_MS: f64 = 100.0;
     let weak = Rc::downgrade(shared);
     request_animation_frame(move |wall_ms| {

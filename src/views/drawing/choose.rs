@@ -1,4 +1,4 @@
-//! Carries out a click on a thing of a drawing.
+//! Handles a click on an element of a drawing.
 
 use super::state::{PictureChoices, ShownDrawings};
 use super::things::Choice;
@@ -11,9 +11,10 @@ use partitura_keys::KeyEncoding;
 use partitura_run::{RecordName, Side};
 use partitura_scene::target::Target;
 
-/// A click in a part of the board opens its card, which also leads to the menu of the thing that was clicked.
+/// Handles a click in a picture. Inside a part of the design board, it opens that part's card, which links to the menu
+/// of the clicked element.
 pub(super) fn choose(context: &RunContext, side: Side, choice: Choice) {
-    // Most of the thing must lie in the part. A region, which surrounds parts, is none of them.
+    // Most of the element must lie inside the part. So a region, which surrounds several parts, belongs to none.
     let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > choice.rect.w * choice.rect.h;
     let target = choice.click.target;
     let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
@@ -57,7 +58,8 @@ fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }
     }
 }
 
-/// A real record shows its content. A second click on any other lets it go.
+/// Handles a click on a record. Shows the content of a record from a real client, and starts or stops following any
+/// other record.
 fn follow(context: &RunContext, name: RecordName) {
     if !context.change(|page| page.open_real_record(&name)) {
         let run = context.read().playback.run_number();

@@ -1,4 +1,4 @@
-//! The picture on the screen as a file.
+//! Exports the picture on the screen as SVG or PNG.
 
 use super::state::ShownDrawings;
 use crate::browser::thrown_message;
@@ -13,7 +13,7 @@ use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
 /// Pixels of the PNG for each pixel of the page.
 const SHARPNESS: u32 = 2;
 
-/// The picture with its caption, in the theme of the page. Two runs are side by side.
+/// Returns an SVG file of the picture with its caption, in the page's theme. Two compared runs are side by side.
 pub fn svg(context: &RunContext) -> String {
     let (page, shown) = (context.read(), context.dispatch::<ShownDrawings>().get());
     let runs = page.playback.runs().iter();

@@ -1,4 +1,4 @@
-//! What all drawn views are shown with. A view adds only its own buttons.
+//! The components shared by all drawn views. A view adds only its own buttons.
 
 mod animator;
 mod choose;
@@ -25,14 +25,14 @@ pub struct DrawingViewProps {
     pub side: Side,
 }
 
-/// A picture that fills the room that its view leaves. It scrolls if it needs more.
+/// A picture that fills the remaining space of its view, and scrolls if it needs more.
 #[partitura_component::component]
 pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html {
     let room = use_node_ref();
     let size = use_size(room.clone());
     html! {
         <div class="drawing-room" ref={room} data-picture="">
-            // No record travels from one view to the next.
+            // The key resets the animation, so that no record moves from one view into the next.
             { for size.map(|size| html! { <DrawnPicture key={view.name()} {view} {side} {size} /> }) }
         </div>
     }

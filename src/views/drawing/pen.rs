@@ -1,4 +1,4 @@
-//! The shapes of a scene on a canvas.
+//! Draws the shapes of a scene on a canvas.
 
 use crate::browser::{clear, context_of, theme_values};
 use partitura_draw::{Align, Dot, Ink, Outline, Paint, Shape};
@@ -13,13 +13,13 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 /// sizes.
 const FONT_PX: f64 = 12.0;
 
-/// Draws with the colours of one theme.
+/// Draws shapes on a canvas, in the colours of one theme.
 pub(super) struct Pen {
     context: CanvasRenderingContext2d,
-    /// Each is read from the styles when it is first used.
+    /// A cache of the theme's colours. Each is read from the styles on first use.
     colours: ShortMap<Ink, String>,
     family: String,
-    /// The text style that the canvas has: whether it is strong, and its alignment.
+    /// The current text style of the canvas: whether it is bold, and its alignment.
     style: (Option<bool>, Option<Align>),
     /// How much a slide enlarges the picture.
     zoom: f64,
@@ -43,9 +43,9 @@ impl Pen {
         self.context.clear_rect(0.0, 0.0, width, height);
     }
 
-    /// Gives the canvas that size, and empties it.
+    /// Resizes the canvas to `size`, and clears it.
     pub(super) fn fit(&mut self, size: (f64, f64)) {
-        // A canvas with a new size has forgotten its font.
+        // Resizing a canvas resets its font.
         if clear(&self.context, size, self.zoom) {
             self.style = (None, None);
         }
@@ -56,7 +56,7 @@ impl Pen {
         set(&self.context, colour);
     }
 
-    /// All dots of one colour are one path.
+    /// Draws the dots, with one path for all dots of the same colour.
     pub(super) fn dots(&mut self, dots: &mut [Dot]) {
         sort_by_key(dots, |dot| (!dot.is_quiet, dot.ink));
         for alike in dots.chunk_by(|a, b| (a.is_quiet, a.ink) == (b.is_quiet, b.ink)) {
@@ -138,7 +138,8 @@ impl Pen {
         }
     }
 
-    /// Makes an outline the canvas's own path. One in SVG's syntax needs an object, which is slower, and is returned.
+    /// Sets `outline` as the current path of the canvas. An outline in SVG syntax needs a slower `Path2d`, which is
+    /// returned instead.
     fn trace(&self, outline: &Outline) -> Option<Path2d> {
         self.context.begin_path();
         let _ = match outline {

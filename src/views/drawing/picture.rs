@@ -19,16 +19,17 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The picture in words changes seldom while the run plays, because it is read aloud.
+/// The minimum interval between updates of the picture's text description while the run plays. It is long because
+/// screen readers read the text aloud.
 const DESCRIBED_EVERY_MS: f64 = 2_000.0;
 
 #[derive(Properties, PartialEq)]
 pub struct DrawnPictureProps {
     pub view: ViewId,
     pub side: Side,
-    /// The room for the picture, in CSS pixels.
+    /// The width and height available to the picture, in CSS pixels.
     pub size: (f64, f64),
-    /// The picture is only looked at.
+    /// Whether the picture is a preview, which is not interactive.
     #[prop_or_default]
     pub is_preview: bool,
 }
@@ -105,7 +106,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     })
 }
 
-/// The records in flight are here, too, at the ends of their ways. Only paper shows them.
+/// Renders a drawing as SVG. Records in flight are included at their destinations, but are only visible in print.
 fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
     let draw = |in_flight: bool| drawing.draw_travellers(|tile| animator.borrow().is_in_flight(tile) == in_flight);
     let ([records, names], [flying, flying_names]) = (draw(false), draw(true));

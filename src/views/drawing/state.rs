@@ -1,4 +1,4 @@
-//! What the drawn views keep between two renders.
+//! The state that the drawn views keep between renders.
 
 use crate::context::{Pace, use_run};
 use partitura_keys::KeyEncoding;
@@ -11,7 +11,7 @@ use std::rc::{Rc, Weak};
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 
-/// What a person has chosen in the pictures. It holds for all views, and for both of two runs.
+/// The user's selections in the pictures, shared by all views and by both compared runs.
 #[derive(Default, Clone, PartialEq, Store)]
 pub struct PictureChoices {
     pub choices: Choices,
@@ -19,7 +19,8 @@ pub struct PictureChoices {
     pub record_run: u64,
 }
 
-/// These choices, and those that the link and the lesson share with the pictures.
+/// Returns the user's selections in the pictures, merged with those that the link and the lesson also control. A
+/// preview gets the defaults.
 #[hook]
 pub fn use_choices(is_preview: bool) -> Choices {
     let (own, context) = (use_store_value::<PictureChoices>(), use_run(Pace::Still));
@@ -42,7 +43,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
             .filter(|_| own.record_run == page.playback.run_number()),
         selected: page.layout.selected,
         copy: page.layout.copy,
-        // The lanes of the members are too high for a slide.
+        // The chart with a lane for each member is too tall for a slide.
         chart: match own_choices.chart {
             (_, window) if page.layout.is_presenting => (ChartLanes::Partitions, window),
             chosen => chosen,
@@ -52,7 +53,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
     }
 }
 
-/// The drawings that are on the screen, for clicks on the board and for files.
+/// The drawings on the screen, one per side. Used to resolve clicks on the design board and to export files.
 #[derive(Default)]
 pub(super) struct ShownDrawings(RefCell<[Weak<Drawing>; 2]>);
 
@@ -71,7 +72,7 @@ impl ShownDrawings {
         self.0.borrow_mut()[side as usize] = Rc::downgrade(drawing);
     }
 
-    /// `None` if that side shows no drawing.
+    /// Returns the drawing shown on `side`, or `None` if there is none.
     pub(super) fn of(&self, side: Side) -> Option<Rc<Drawing>> {
         self.0.borrow()[side as usize].upgrade()
     }

@@ -1,4 +1,4 @@
-//! What can be clicked in a picture, or chosen with the keyboard, and its tooltip.
+//! The hit areas of a picture, for mouse and keyboard, and their tooltips.
 
 use crate::components::svg::px;
 use partitura_draw::{ArrowKey, Rect};
@@ -10,15 +10,15 @@ use web_sys::{Element, Event, SvgElement};
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-/// A click on a thing, or Enter.
+/// A click on an element of a picture, or the same with the keyboard.
 #[derive(Clone)]
 pub struct Choice {
     pub click: Click,
-    /// The place of the thing.
+    /// The bounding box of the clicked element.
     pub rect: Rect,
-    /// Where a menu would open, in the window.
+    /// The position at which a menu would open, in window coordinates.
     pub at: (f64, f64),
-    /// Whether it was the other button of the mouse, or the menu key.
+    /// Whether the user asked for the context menu, by right click or by keyboard.
     pub is_menu: bool,
 }
 
@@ -27,9 +27,9 @@ pub struct ThingsProps {
     pub drawing: Rc<Drawing>,
     pub is_playing: bool,
     pub on_choice: Callback<Choice>,
-    /// What the picture shows.
+    /// A short summary of the picture, for its `aria-label`.
     pub label: &'static str,
-    /// The id of its description.
+    /// The DOM id of the picture's text description.
     pub summary: &'static str,
 }
 
@@ -40,8 +40,8 @@ impl PartialEq for ThingsProps {
     }
 }
 
-/// What can be clicked, as clear areas above the picture. One of them is a stop of the Tab key, and the arrow keys move
-/// between them.
+/// Renders transparent hit areas over the clickable elements of a picture. One of them is a tab stop, and the arrow
+/// keys move between them.
 #[partitura_component::component]
 pub fn Things(props: &ThingsProps) -> Html {
     let (focused, hovered, host) = (
@@ -68,7 +68,7 @@ pub fn Things(props: &ThingsProps) -> Html {
             };
             event.prevent_default();
             focused.set(id);
-            // A key of the keyboard has no place.
+            // A keyboard event has no pointer position, so the element's corner is used.
             let beside = element.get_bounding_client_rect();
             let at = at
                 .filter(|at| *at != (0.0, 0.0))
@@ -196,7 +196,8 @@ fn move_focus(host: &NodeRef, index: usize) {
     }
 }
 
-/// The tooltip is below its thing, or above it near the lower edge. Screen readers get the same words as a label.
+/// Renders the tooltip below an element, or above it near the lower edge of the picture. Screen readers get the same
+/// text as a label.
 fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
     const SIZE: (f64, f64) = (248.0, 80.0);
     let margin = SIZE.0 / 2.0 + 8.0;

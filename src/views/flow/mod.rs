@@ -24,7 +24,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     html! {
         <div class="drawing" data-testid="flow">
             <DrawingView view={ViewId::Flow} {side} />
-            // The tools try things with simulated clients.
+            // The tools only work with simulated clients.
             if page.has_picture_tools() && !has_only_real_producers(world) {
                 <FlowTools
                     share_groups={world.share_groups().into_iter().map(|group| group.id).collect::<Vec<_>>()}

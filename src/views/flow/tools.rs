@@ -1,4 +1,5 @@
-//! Below the picture, outside of a lesson: a field for a key, and the ways to the details of the view.
+//! The toolbar below the *Flow* picture, outside a lesson: a field for a record key, and buttons that open the detail
+//! views.
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};

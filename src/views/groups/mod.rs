@@ -23,7 +23,7 @@ use yew::{Callback, Html, MouseEvent, html, use_node_ref};
 enum Msg {
     Chart(ChartLanes, ChartWindow),
     ShowGroup(String),
-    /// Opens the menu of a thing, at a place of the window.
+    /// Opens the menu of a target, at a position in window coordinates.
     Menu(Target, (f64, f64)),
     Compare(Trial),
     Copy(String),
@@ -50,7 +50,7 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let size = use_size(host.clone());
     let (page, shown) = (context.read(), context.shown(side));
     let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_symptoms());
-    // The history of a group comes from inside of its consumers, so a real group has only its tables.
+    // A group's history is recorded inside its simulated consumers, so a group of real clients has only the tables.
     let (is_real, on) = (
         page.run(side).focus().is_real_group(),
         &context.callback_of(side, update),
@@ -101,7 +101,7 @@ fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>)
     }
 }
 
-/// The name of the group, which opens its menu, and the other groups.
+/// Renders the group's name, which opens its menu, and buttons that switch to the other groups.
 fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     let menu = on.reform(|event: MouseEvent| Msg::Menu(Target::Group, under(&event)));
     let name = button("ghost", "groups-menu")
@@ -144,7 +144,7 @@ fn metrics(metrics: &[GroupMetric]) -> Html {
     html! { <dl class="groups-figures">{ for metrics.iter().map(one) }</dl> }
 }
 
-/// Buttons that put the same run with another assignor beside this one.
+/// Renders buttons that compare this run side by side with the same run under another assignor.
 fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
     let one = |rival: &Rival| {
         let trial = rival.trial.clone();
@@ -176,7 +176,7 @@ fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A table below its command line.
+/// Renders the output of a Kafka tool as a table, below the command that prints it.
 fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec<String>>, on: &Callback<Msg>) -> Html {
     let copied = printed.clone();
     let copy = button("quiet", format!("groups-copy-{id}"))
@@ -185,7 +185,7 @@ fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec
     let mut head = headings(printed.columns.iter().copied());
     let cells = |row: &Vec<String>| row.iter().map(TableCell::new).collect();
     let mut rows: Vec<Vec<TableCell>> = printed.rows.iter().map(cells).collect();
-    // The lag in time is beside the tool's own lag.
+    // Insert the time lag next to the tool's own `LAG` column.
     if let Some((lags, place)) = lags.zip(printed.columns.iter().position(|column| *column == "LAG")) {
         let about = "Age of the oldest record that is not committed. Kafka's tool does not show it";
         head.insert(place + 1, TableCell::heading("lag in time").class("ours").title(about));

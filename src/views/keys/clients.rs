@@ -1,4 +1,5 @@
-//! The partition of a key in every client, folded into a few lines, and what makes the clients agree.
+//! The partition that each client library picks for a key, grouped by result, and the settings that make the libraries
+//! agree.
 
 use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::icon::{Icon, sign};
@@ -71,7 +72,8 @@ fn client(row: &ClientRow) -> Html {
     }
 }
 
-/// Clients that can write to one topic, and settings that make the others agree with Java.
+/// Renders the client libraries that agree on partitioning for `n` partitions, and the settings that make the others
+/// agree with Java.
 fn one_topic_part(n: u32) -> Html {
     let OneTopic {
         circles,
@@ -101,7 +103,7 @@ fn one_topic_part(n: u32) -> Html {
     }
 }
 
-/// Clients that can share a group.
+/// Renders the client libraries that can be members of the same consumer group.
 fn one_group_part() -> Html {
     let refused = consumer_groups::MEMBERS
         .iter()

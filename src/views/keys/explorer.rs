@@ -1,4 +1,4 @@
-//! The state of the view: the typed key, the person's own data, and the metrics.
+//! The state of the *Keys* view: the typed key, the user's imported data, and the metrics.
 
 use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use crate::components::never_empty;
@@ -19,14 +19,14 @@ use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct ExplorerProps {
-    /// The view keeps its data while it is closed.
+    /// Whether the view is open. The view keeps its data while it is closed.
     pub open: bool,
     pub run: Rc<RunLoad>,
-    /// The key whose way is shown, and how it is written.
+    /// The key whose partitioning is shown, and its encoding.
     pub typed: (String, KeyEncoding),
-    /// Reports another typed key.
+    /// Called when the user changes the key or its encoding.
     pub on_key: Callback<(String, KeyEncoding)>,
-    /// Carries out an intent, and shows the brokers.
+    /// Executes an intent, switches to the *Flow* view and plays the run.
     pub on_play: Callback<Intent>,
     /// Plays the run from its start with these settings.
     pub on_use: Callback<Vec<(&'static Setting, String)>>,
@@ -37,41 +37,41 @@ pub enum ExplorerMsg {
     WrittenAs(KeyEncoding),
     FindClient(String),
     Partitions(u32),
-    /// As many partitions as in the run.
+    /// Resets the partition count to that of the run.
     AsInRun,
-    /// The number of partitions after the change.
+    /// Sets the target partition count of the what-if change.
     To(u32),
-    /// Whether the person's own data are shown, and not the load of the run.
+    /// Shows the user's imported data if `true`, or else the run's load.
     Own(bool),
-    /// The partitioner for the own data. `None` leaves the choice to the file.
+    /// Sets the partitioner for the imported data. With `None`, it is inferred from the file.
     Partitioner(Option<ClientHash>),
-    /// Pasted or typed.
+    /// The user has pasted or typed a text to import.
     Text(String),
-    /// Dropped or chosen.
+    /// The user has dropped or chosen a file to import.
     File(web_sys::File),
-    /// Reads the file again in another way.
+    /// Parses the data again with another layout.
     Read(LayoutChoice),
     FeedUpdate(FeedUpdate),
     /// A message about wrong input.
     Problem(String),
-    /// Stops reading.
+    /// Cancels the import in progress.
     Stop,
-    /// Removes the data.
+    /// Removes the imported data.
     Clear,
-    /// Uses the own keys as the workload of the run.
+    /// Uses the imported keys as the workload of the run.
     Use,
-    /// Adds the partitions to the run.
+    /// Adds partitions to the run's topic, up to the target count.
     Play,
 }
 
 pub(super) struct Own {
     pub(super) import: Import,
     pub(super) layout: Layout,
-    /// The effects on a run, in sentences.
+    /// Sentences that explain the effects of using these keys in a run.
     pub(super) told: Vec<String>,
-    /// Who wrote the data.
+    /// Sentences about which clients wrote the data.
     pub(super) writers: Vec<String>,
-    /// The number of partitions and the partitioner that the data show.
+    /// The partition count and the partitioner inferred from the data.
     placed: Option<Placed>,
     /// The partitioner of the what-if metrics.
     pub(super) partitioner: Partitioner,
@@ -102,8 +102,9 @@ impl Own {
         self.placed.as_ref().map(|placed| placed.partitions)
     }
 
-    /// The partitions of the file, if the bars show them with `n` partitions. If no partitioner explains the file, a
-    /// higher number only adds empty partitions: computed bars would hide the hot one.
+    /// Returns the partitions recorded in the file, if the bars should show those for `n` partitions; `None` if the
+    /// bars are computed. If no partitioner explains the file, a higher `n` only adds empty partitions, because
+    /// computed bars would hide the hot one.
     fn in_file(&self, n: u32) -> Option<&KeyPartitions> {
         let places = &self.import.places;
         let is_shown = match self.partitioner.source {
@@ -120,7 +121,7 @@ pub struct Explorer {
     pub(super) key: String,
     pub(super) encoding: KeyEncoding,
     pub(super) wanted_client: String,
-    /// `None`: as many as the data say, or as the run has.
+    /// The partition count that the user has chosen. `None` means the count of the imported data, or else of the run.
     pub(super) partitions: Option<u32>,
     pub(super) to: Option<u32>,
     /// The partitioner that the person has chosen for their own data.
@@ -135,7 +136,7 @@ pub struct Explorer {
     pub(super) problem: Option<String>,
     pub(super) metrics: Rc<LoadMetrics>,
     pub(super) change: Rc<PartitionCountChange>,
-    /// How much of the load two clients would put on different partitions.
+    /// A sentence about how much of the load two client libraries would put on different partitions.
     pub(super) apart: Option<String>,
 }
 
@@ -146,13 +147,13 @@ impl Explorer {
             .clamp(1, MAX_PARTITIONS)
     }
 
-    /// The number of partitions of the shown data, if they say so, and else of the run.
+    /// Returns the partition count of the imported data if it is shown and has one, or else that of the run.
     pub(super) fn given(&self, props: &ExplorerProps) -> u32 {
         let of_file = self.shown_own().and_then(Own::partitions);
         of_file.unwrap_or(props.run.partitions)
     }
 
-    /// The number of partitions after the change; by default, twice as many.
+    /// Returns the target partition count of the what-if change. The default is twice the current count.
     pub(super) fn m(&self, props: &ExplorerProps) -> u32 {
         self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MAX_PARTITIONS)
     }
@@ -162,7 +163,7 @@ impl Explorer {
         self.own.as_ref().filter(|_| self.is_own)
     }
 
-    /// Says where the bars come from.
+    /// Returns a sentence that names the source of the load bars.
     pub(super) fn about_bars(&self, props: &ExplorerProps) -> String {
         match self.shown_own().filter(|_| self.has_metrics()) {
             None => "The keys of this run.".to_owned(),
@@ -173,12 +174,13 @@ impl Explorer {
         }
     }
 
-    /// The partitions of the typed key with `from` and with `to` partitions.
+    /// Returns the partition of the typed key before and after a change from `from` to `to` partitions. `None` if the
+    /// key is not valid in its encoding, or if the partitioner treats it as no key.
     pub(super) fn way(&self, props: &ExplorerProps, from: u32, to: u32) -> Option<(u32, u32)> {
         way(&self.bytes().ok()?, self.keys(props).partitioner(), from, to)
     }
 
-    /// The person's own keys, if they are chosen and there.
+    /// Returns the user's imported keys if they are selected and loaded, or else the run's keys.
     pub(super) fn keys<'a>(&'a self, props: &'a ExplorerProps) -> &'a Keys {
         match &self.own {
             Some(own) if self.is_own => &own.import.keys,
@@ -228,7 +230,7 @@ impl Explorer {
     }
 }
 
-/// A file or a text. The page handles scenario files.
+/// Returns the message for a dropped file or text. `None` for a scenario file, which the page handles.
 fn dropped(event: &DragEvent) -> Option<ExplorerMsg> {
     let data = event.data_transfer()?;
     let file = data.files().and_then(|files| files.get(0));

@@ -24,19 +24,20 @@ pub enum RowSource {
 
 /// How the format and the fields of the rows are chosen.
 pub enum LayoutChoice {
-    /// As its first bytes suggest.
+    /// Detects the layout from the first bytes.
     Guess,
     As(Format),
-    /// With or without names in the first row.
+    /// Uses this format, with or without a header row.
     Header(Format, bool),
-    /// With the fields of that layout; the file shows how they are written.
+    /// Uses the fields of this layout, and detects their encoding from the file.
     Fields(Layout),
-    /// With that layout.
+    /// Uses exactly this layout.
     By(Layout),
 }
 
 impl LayoutChoice {
-    /// The layout, with a guess unless the layout was given.
+    /// Returns the layout for a file that begins with `start`, and the detection result unless the layout was given in
+    /// full.
     fn layout(self, start: &[u8]) -> (Layout, Option<Guess>) {
         let guess = match self {
             LayoutChoice::By(layout) => return (layout, None),
@@ -51,29 +52,29 @@ impl LayoutChoice {
 
 /// The progress or the result of reading the rows.
 pub enum FeedUpdate {
-    /// Bytes read, all bytes, and rows.
+    /// The bytes read, the total bytes, and the rows read.
     Progress(u64, u64, u64),
-    /// The guess is `None` if the layout was given.
+    /// The import has finished. The guess is `None` if the layout was given.
     Done(Box<(Import, Layout, Option<Guess>)>),
     Failed(String),
 }
 
-/// Stops when it is dropped.
+/// A handle to an import in progress. Dropping it cancels the import.
 pub(super) struct Feed {
     wanted: Rc<Cell<bool>>,
 }
 
-/// How long the page is busy at a time, in milliseconds.
+/// How long the import runs before it yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 7.0;
 /// How often progress is reported, in milliseconds. Each time, the view is drawn again.
 const TOLD_EVERY_MS: f64 = 60.0;
-/// Bytes between two looks at the clock.
+/// The number of bytes parsed between two checks of the clock.
 const PIECE_BYTES: usize = 64 << 10;
 /// Bytes that are read from the disk at a time.
 const CHUNK_BYTES: u64 = 2 << 20;
 /// Bytes that the layout is guessed from.
 const START_BYTES: usize = 64 << 10;
-/// A larger file is refused.
+/// The maximum size of an imported file.
 pub(super) const MAX_BYTES: u64 = 1 << 30;
 
 impl Drop for Feed {
@@ -90,7 +91,7 @@ impl RowSource {
         }
     }
 
-    /// The next bytes.
+    /// Reads up to `CHUNK_BYTES` bytes, starting at byte `from`.
     async fn chunk(&self, from: u64) -> Result<Vec<u8>, String> {
         let to = (from + CHUNK_BYTES).min(self.len());
         match self {
@@ -149,7 +150,7 @@ async fn import_rows(
                     told = now();
                     on_fed.emit(FeedUpdate::Progress(progress.bytes, whole, progress.rows));
                 }
-                // Lets the browser handle frames and keys.
+                // Let the browser render frames and handle input.
                 sleep(Duration::ZERO).await;
                 since = now();
             }

@@ -1,4 +1,4 @@
-//! The view *Keys*: the way of one key to its partition, and the load of the run or of the person's own keys.
+//! The *Keys* view: how one key maps to its partition, and the load per partition for the run's keys or the user's own.
 
 mod clients;
 mod explorer;
@@ -19,7 +19,7 @@ use partitura_scene::views::keys::run_load::{MadeFor, RunLoad};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws nothing while another view is open.
+/// Renders the *Keys* view, or nothing while another view is open.
 #[partitura_component::component]
 pub fn KeysView() -> Html {
     let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
@@ -54,13 +54,13 @@ pub fn KeysView() -> Html {
     }
 }
 
-/// Empty without keys.
+/// Returns the key with the most load, or an empty string if there are no keys.
 fn hottest(load: &RunLoad) -> String {
     let top = load.keys.top(1);
     top.first().map_or_else(String::new, |at| load.keys.key(*at).to_owned())
 }
 
-/// Plays the run from its start with the person's own keys; also the run beside it.
+/// Restarts the run, and any run compared with it, with the user's own keys as the workload.
 fn play_load(page: &mut PageState, settings: &[(&'static Setting, String)]) {
     let plans = page.playback.runs().iter().map(|(_, run)| with_load(run, settings));
     let mut plans = match plans.collect::<Result<Vec<Plan>, String>>() {
@@ -79,7 +79,8 @@ fn play_load(page: &mut PageState, settings: &[(&'static Setting, String)]) {
     }
 }
 
-/// The plan with other settings, and without the actions that would change them again. Returns which value is refused.
+/// Returns the run's plan with `settings` applied, and without the actions that would change them again. The error
+/// names the rejected setting.
 fn with_load(run: &Run, settings: &[(&'static Setting, String)]) -> Result<Plan, String> {
     let mut plan = run.plan().clone();
     for (setting, value) in settings {

@@ -12,16 +12,16 @@ use std::borrow::Cow;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Context, Event, Html, InputEvent, TargetCast, html};
 
-/// Most characters or bytes that are shown.
+/// The maximum number of characters or bytes of a key that are shown.
 const SHOWN: usize = 48;
 
 impl Explorer {
-    /// The bytes of the typed key, or why the text is no key of the chosen type.
+    /// Returns the bytes of the typed key, or why the text is not valid in the chosen encoding.
     pub(super) fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
         self.encoding.bytes(&self.key)
     }
 
-    /// The left part of the view.
+    /// Renders the left panel of the view, which traces one key to its partition.
     pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
         let n = self.n(ctx.props());
         let typed = |event: InputEvent| ExplorerMsg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
@@ -84,7 +84,7 @@ impl Explorer {
         }
     }
 
-    /// Bytes, hash, positive, partition.
+    /// Renders the steps from a key to its partition: the bytes, `murmur2`, `toPositive`, and modulo `n`.
     fn hash_steps(&self, key: &[u8], n: u32) -> Html {
         let hash = murmur2(key);
         let positive = to_positive(hash);

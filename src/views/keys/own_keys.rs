@@ -1,4 +1,4 @@
-//! The person's own data: how they come in, how they are read, and what is wrong with them.
+//! The panel for the user's own data: its import, its layout options, and its errors.
 
 use super::explorer::{Explorer, ExplorerMsg, Own};
 use super::feed::{LayoutChoice, RowSource};
@@ -12,11 +12,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{Context, Html, InputEvent, TargetCast, html};
 
-/// A longer pasted text is not put into the field, which would be slow.
+/// The longest pasted text that is put into the field, in bytes. A longer one would make it slow.
 const LONG: usize = 100_000;
 
 impl Explorer {
-    /// Above the metrics.
+    /// Renders the controls and the summary of the import, above the metrics.
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
             <div class="keys-source">
@@ -220,7 +220,7 @@ impl Explorer {
         }
     }
 
-    /// The assumption about the file in a line, with a button for the other layout.
+    /// Renders what was assumed about the file's layout, with a button that switches to the alternative.
     fn assumption(&self, ctx: &Context<Self>, own: &Own) -> Html {
         let Some(assumption) = self
             .guess
@@ -321,7 +321,7 @@ const FORMATS: [(Format, &str); 7] = [
     (Format::JsonLines, "JSON, one object per line"),
     (Format::Json(0), "JSON on several lines"),
 ];
-/// The last one of the formats.
+/// The label of the last entry in the list of formats, which stands for a pattern.
 const OF_A_TOOL: &str = "output of a tool";
 
 fn format_names() -> impl Iterator<Item = &'static str> {
@@ -345,7 +345,7 @@ fn place_of(format: &Format) -> usize {
         .unwrap_or(otherwise)
 }
 
-/// The name of an encoding for one key, and for the keys of a file.
+/// Returns two labels for an encoding: one for a single key, and one for the keys of a file.
 pub(super) fn encoding_names(encoding: KeyEncoding) -> [&'static str; 2] {
     match encoding {
         KeyEncoding::Text => ["text"; 2],

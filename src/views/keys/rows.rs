@@ -1,4 +1,4 @@
-//! The partitions as rows: the load of each one, and the place of the key.
+//! A row for each partition, with its load and a marker on the partition of the typed key.
 
 use super::explorer::{Explorer, ExplorerMsg};
 use super::symptom::RunSymptom;
@@ -18,11 +18,11 @@ use partitura_scene::views::keys::words::both_ends;
 use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 
-/// With more partitions, rows have no space for the names of their keys.
+/// The maximum number of partitions at which the rows still have space for the names of their keys.
 const SPACIOUS: usize = 16;
 
 impl Explorer {
-    /// The middle part of the view: the partitions, and the effect of another number of them.
+    /// Renders the middle of the view: the load per partition, and the effect of changing the partition count.
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
         let (props, n) = (ctx.props(), self.n(ctx.props()));
         let run = props.run.partitions;
@@ -61,13 +61,13 @@ impl Explorer {
     }
 }
 
-/// The number in the field of that event; 1 if it has none.
+/// Parses the number in the event's input field. Returns 1 if it is not a number.
 fn typed(event: &Event) -> u32 {
     let field: HtmlInputElement = event.target_unchecked_into();
     field.value().trim().parse().unwrap_or(1)
 }
 
-/// A number with a slider and two buttons.
+/// Renders a number field with a slider and minus and plus buttons.
 pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, set: &Callback<u32>) -> Html {
     let by = |to: u32| set.reform(move |_| to);
     let slider = most.min(64);
@@ -103,8 +103,8 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
     html! { <RecordChip mark={tile.clone()} round=true title={title.to_owned()} /> }
 }
 
-/// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
-/// If the rows are the partitions of the run, they show its symptoms.
+/// Renders a row for each partition. `here` is the key's partition. `before` is its partition in the run, with the
+/// run's partition count. If `is_of_run`, the rows also show the run's symptoms.
 fn rows(metrics: &LoadMetrics, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
     let many = metrics.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
@@ -159,7 +159,7 @@ fn row(index: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
 }
 
 impl Explorer {
-    /// The right part of the view.
+    /// Renders the right panel of the view: the source of the keys, and the skew metrics.
     pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let choice = |own: bool, title: &'static str, id: &'static str| {
@@ -312,7 +312,7 @@ impl Explorer {
     }
 }
 
-/// Links to two runs side by side, with different partitioners for records without a key.
+/// Renders links to side-by-side runs that compare partitioners for records without a key.
 pub(super) fn without_key() -> Html {
     let beside = |id: &'static str, differs: &'static str, title: &'static str, about: &'static str| {
         html! {

@@ -1,4 +1,5 @@
-//! What is wrong in the run. The view has no headline, and its own parts are not drawn again while the run plays.
+//! The symptom badge of the *Keys* view, which has no headline. It is a separate component because the rest of the view
+//! is not redrawn while the run plays.
 
 use crate::components::symptom_badge::symptom_badge;
 use crate::context::{Pace, use_run};
@@ -8,7 +9,7 @@ use yew::{Html, Properties};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct RunSymptomProps {
-    /// Without one, the mark is that of the whole run.
+    /// The partition whose symptom is shown. With `None`, the badge shows the worst symptom of the whole run.
     #[prop_or_default]
     pub(super) partition: Option<u16>,
 }

@@ -1,4 +1,4 @@
-//! The view *Log*. Below its picture are the files of the copy that is opened, and the commands for the writers.
+//! The *Log* view. Below its picture are the files of the selected replica, and the commands for the producers.
 
 use super::ViewProps;
 use super::drawing::DrawingView;

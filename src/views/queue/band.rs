@@ -1,4 +1,5 @@
-//! Parts that the bands share: the frame, record cells, workers, and the message of an empty band.
+//! Parts shared by the bands (horizontal sections) of the *Queue* view: the frame, record cells, workers, and the
+//! message of an empty band.
 
 use crate::components::band::Band;
 use crate::components::button::button;
@@ -13,7 +14,7 @@ use partitura_scene::palette::RecordMark;
 use partitura_scene::views::queue::hand::{HANDS, Hand};
 use yew::{Callback, Html, classes, html};
 
-/// A band with a title, a one-sentence explanation and its content.
+/// Renders a band (a section of the view) with a title, a one-sentence explanation and its content.
 pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: Html) -> Html {
     html! {
         <Band

@@ -1,4 +1,4 @@
-//! Renders the comparison.
+//! Renders the table that compares the work queue, the topic and the share groups.
 
 use crate::components::band::Band;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};

@@ -24,7 +24,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
     let on_intent = context.callback_of(side, move |context, intent| {
-        // Of two runs, a setting changes the one whose picture was clicked.
+        // When two runs are compared, a setting changes only the run whose picture was clicked.
         if matches!(intent, Intent::Set(..)) && context.read().playback.is_comparing() {
             context.execute(Intent::On(On::from(side)));
         }

@@ -61,7 +61,8 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
     }
 }
 
-/// A group's progress: a solid line up to the committed offset, and a thin line up to the owner's position.
+/// Renders a group's progress in one partition: a solid line up to the committed offset, and a thin line up to the
+/// consumer's position.
 fn reach(reach: &Reach, group: &str, shown: usize) -> Html {
     let ((committed, position), hidden) = (reach.cells, shown.saturating_sub(NARROW));
     let style = format!("--committed:{committed};--position:{position};--hidden:{hidden}");

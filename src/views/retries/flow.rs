@@ -11,7 +11,7 @@ use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, Topic
 use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
-/// From left to right, or below each other in a narrow window.
+/// Renders the main topic, the retry topics and the DLQ from left to right, or stacked in a narrow window.
 pub(super) fn flow(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
         <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the DLQ">
@@ -107,7 +107,8 @@ fn end(column: &str, end: &ColumnExit) -> Html {
     }
 }
 
-/// Columns beside each other only have space for the ends of the names.
+/// Returns the heading of a topic's column. Retry topics and the DLQ show only their suffix, because the columns are
+/// narrow.
 fn shown_name(one: &TopicColumn) -> String {
     let ending = match one.of {
         ColumnKind::Main => return one.topic.clone(),

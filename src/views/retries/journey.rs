@@ -1,4 +1,4 @@
-//! The way of one record through the topics.
+//! The path of one record through the main topic, the retry topics and the DLQ.
 
 use super::Msg;
 use crate::components::band::Band;
@@ -28,7 +28,7 @@ pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     history(name, followed.as_ref(), on)
 }
 
-/// `followed` is `None` if the record has no history.
+/// Renders a record's history across the topics. `followed` is `None` if the record has no history.
 pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callback<Msg>) -> Html {
     let (chip, state) = followed
         .map(|followed| {

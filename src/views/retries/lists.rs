@@ -16,7 +16,7 @@ use partitura_scene::views::retries::scene::RetriesScene;
 use partitura_scene::views::retries::standing::{LetterRow, SkippedRow, StandRow};
 use yew::{Callback, Html, html};
 
-/// A record at the start of a row, which can be followed.
+/// Renders the record at the start of a row, as a button that follows it.
 fn record(tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let record = follow(
         button("retries-record", "").title("Follow this record"),

@@ -1,5 +1,5 @@
-//! The view *Retries*: retry topics, dead letters and blocked partitions. Records in flight have no elements, so its
-//! size is bounded.
+//! The *Retries* view: retry topics, dead letters and blocked partitions. Records in flight get no DOM elements, so the
+//! view's size is bounded.
 
 mod flow;
 mod journey;
@@ -24,7 +24,7 @@ use yew::{Callback, Html, Properties, html};
 
 enum Msg {
     Intent(Intent),
-    /// Follows a record. The link names it.
+    /// Follows a record, or stops following with `None`. The followed record is part of the run's link.
     Follow(Option<RecordName>),
     WhyOf(EventId),
     Compare(Trial),
@@ -64,7 +64,7 @@ pub(super) struct RecordHistoryProps {
     pub on_close: Callback<()>,
 }
 
-/// The history of one record, for another view.
+/// Renders the retry history of one record, for use in another view.
 #[partitura_component::component]
 pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &RecordHistoryProps) -> Html {
     let context = use_run(Pace::Panel);
@@ -78,7 +78,7 @@ pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &Record
     journey::history(name, followed.as_ref(), &on)
 }
 
-/// `is_one`: no other run is beside this one.
+/// Renders the *Retries* view. `is_one` is `false` while two runs are compared.
 fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     html! {
         <section
@@ -105,7 +105,7 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// A button that follows that record, or stops following it.
+/// Makes `button` toggle whether the record `tile` is followed.
 fn follow(button: Button, tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Button {
     let chosen = scene.chosen.as_ref().is_some_and(|(name, _)| *name == tile.name);
     let name = tile.name.clone();

@@ -1,4 +1,4 @@
-//! The head of the view: the policy, and what makes records fail.
+//! The header of the *Retries* view: the error handling policy, and the injected failures.
 
 use super::Msg;
 use crate::components::button::{button, choice};
@@ -30,7 +30,7 @@ pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Htm
     }
 }
 
-/// The causes of failures, each with a button to end it.
+/// Renders the active causes of processing failures, each with a button that removes it.
 fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
     let cause = |words: String, text: &'static str, id: &'static str, name, value: &'static str| {
         let end = on.reform(move |_| Msg::Intent(Intent::Set(name, value.to_owned())));
@@ -65,7 +65,7 @@ fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Buttons that make something fail, while nothing has failed.
+/// Renders the empty state shown until something fails, with buttons that inject failures.
 pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
     let make = |id: &'static str, text: &'static str, name: &'static Setting, value: &str| {
         let (title, value) = (format!("{name} = {value}"), value.to_owned());

@@ -1,4 +1,4 @@
-//! The view *System*: the map of all parts, and its scenes.
+//! The *System* view: a map of all parts of the system, and its detail views.
 
 use super::ViewProps;
 use super::drawing::{DrawingHeader, DrawingView};
@@ -31,7 +31,8 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     }
 }
 
-/// The other pictures of this run, and the calculator.
+/// Renders the toolbar of the *System* view: buttons that follow a record, open the detail views, and open the sizing
+/// calculator.
 fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     let page = context.read();
     let world = page.run(side).focus().world();

@@ -1,4 +1,5 @@
-//! `bench`: the benchmarks, natively, of the program, as wasm in Chromium, and of the built page.
+//! `bench`: runs the native benchmarks, and those of the `partitura` binary, the wasm engine in Chromium, and the built
+//! page.
 
 pub(crate) mod program;
 
@@ -10,8 +11,8 @@ use std::path::Path;
 /// The folder for the page of the wasm benchmark, as `benches/Trunk.toml` names it.
 const DIST: &str = "target/bench";
 
-/// Runs all benchmarks, natively first. `other` is the `dist/` of another build, whose page is measured in turns.
-/// If that project has built its program, the two programs are compared, too.
+/// Runs all benchmarks, the native ones first. `other` is the `dist/` of another build, whose page is measured
+/// alternately with this one. If that checkout has built its binary, the two binaries are compared, too.
 pub(crate) fn bench(other: Option<&str>) -> Outcome {
     if let Some(dist) = other.filter(|dist| !Path::new(dist).join("index.html").is_file()) {
         return Err(format!("{dist} is not a built site: it has no index.html."));

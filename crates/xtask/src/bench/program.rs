@@ -1,4 +1,4 @@
-//! The benchmarks of the program `partitura`: the instructions of two runs, and the processor time of all lessons.
+//! The benchmarks of the `partitura` binary: the instruction counts of two runs, and the CPU time to check all lessons.
 
 use crate::Outcome;
 use crate::run::{cargo, find, read, run, say};
@@ -6,10 +6,10 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// The program in the profile with which it is installed.
+/// The path of the binary, built with the same profile as for installation.
 pub(super) const PROGRAM: &str = "target/program/partitura";
 const CALLGRIND_OUTPUT: &str = "target/callgrind.out";
-/// Six keys get 200 records a second, so 114 of the partitions are idle.
+/// The link of a benchmark run with 120 partitions. Six keys get 200 records a second, so 114 partitions are idle.
 const IDLE_PARTITIONS: &str = "#v1;scenario=empty-cluster;rate=200;consumers=3;partitions=120";
 /// The number of times that each program checks all lessons. The shortest time counts.
 const ROUNDS: usize = 3;

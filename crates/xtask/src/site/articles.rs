@@ -5,7 +5,7 @@ use crate::Outcome;
 use crate::run::{cargo, run};
 
 pub(super) fn write(site: &SiteFolder) -> Outcome {
-    // With the profile of the tests, the two compile each crate only once.
+    // The test profile lets this share its compiled crates with the tests.
     let mut articles = cargo([
         "run",
         "--profile=test",
@@ -16,7 +16,8 @@ pub(super) fn write(site: &SiteFolder) -> Outcome {
     run(articles.arg(site.path("")), "The articles were not written: see above.")
 }
 
-/// Whether a file of the site belongs to them. Such a file has no hash, and is in no offline copy.
+/// Whether the site's file `name` belongs to the articles. Such a file has no hash in its name, and is not cached for
+/// offline use.
 pub(super) fn has(name: &str) -> bool {
     ["lessons/", "handbook/", "sitemap.xml"]
         .iter()

@@ -1,5 +1,5 @@
-//! Checks the production build: it must work from any folder of a static host, must not be outdated by caches, and must
-//! not allow inline scripts.
+//! Checks the production build: it must work from any folder of a static host, must never be served stale from a cache,
+//! and must not allow inline scripts.
 
 use super::folder::SiteFolder;
 use super::{PAGE, SERVICE_WORKER, SINGLE_FILE, articles};
@@ -39,7 +39,7 @@ pub(crate) fn check(dist: &str) -> Outcome<Tally> {
     }
 }
 
-/// The files in folders are loaded on demand.
+/// Prints the compressed size of the initial download, and of the files in subfolders, which are loaded on demand.
 fn print_sizes(site: &SiteFolder, names: &[String]) -> Outcome {
     let (mut first, mut on_demand) = (0, 0);
     for name in names.iter().filter(|name| *name != SINGLE_FILE) {
@@ -85,7 +85,7 @@ fn policy_problems(policy: &str) -> Vec<String> {
     let directive = |name: &str| {
         let mut all = policy.split(';').map(str::split_whitespace);
         let sources = all.find_map(|mut words| (words.next() == Some(name)).then_some(words))?;
-        // A hash allows only one text, which the build has.
+        // A hash source is safe to ignore, because it allows only one inline text of this build.
         let sources: Vec<&str> = sources.filter(|source| !source.starts_with("'sha256-")).collect();
         Some(sources.join(" "))
     };

@@ -1,4 +1,4 @@
-//! The site while `trunk serve` serves it. It has no offline copy, so that the page is never an old one.
+//! Adapts the site for `trunk serve`. It has no offline cache, so that the page is never stale.
 
 use super::PAGE;
 use super::folder::SiteFolder;

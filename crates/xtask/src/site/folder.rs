@@ -5,7 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 use walkdir::WalkDir;
 
-/// A built site. Its files are named by their paths inside it, with slashes.
+/// The folder of a built site. Files are named by their relative paths, with slashes.
 pub(super) struct SiteFolder(PathBuf);
 
 impl SiteFolder {
@@ -41,7 +41,7 @@ impl SiteFolder {
         fs::write(self.path(name), content).map_err(|e| format!("{name} cannot be written: {e}."))
     }
 
-    /// Replaces the first `mark` in a file. Fails if the file has none.
+    /// Replaces the first occurrence of `mark` in the file `name` with `text`. Fails if there is none.
     pub(super) fn fill(&self, name: &str, mark: &str, text: &str) -> Outcome {
         let template = self.text(name)?;
         if !template.contains(mark) {
@@ -55,7 +55,7 @@ impl SiteFolder {
     }
 }
 
-/// A site in a temporary folder, which is deleted with the first value.
+/// Creates a test site in a temporary folder, which is deleted when the returned `TempDir` is dropped.
 #[cfg(test)]
 pub(super) fn sample(files: &[(&str, &str)]) -> (tempfile::TempDir, SiteFolder) {
     let folder = tempfile::tempdir().unwrap();

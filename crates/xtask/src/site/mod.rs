@@ -1,4 +1,5 @@
-//! `finish-site`: Trunk's hook. It adds to a build what Trunk does not make: the offline copy, the articles and the single file.
+//! `finish-site`: Trunk's build hook. It adds what Trunk does not produce: the offline cache, the articles and the
+//! single-file version.
 
 mod articles;
 mod check;
@@ -15,7 +16,8 @@ use folder::SiteFolder;
 use std::env;
 
 const PAGE: &str = "index.html";
-/// These two have no hash in their names: browsers look for a new release at the first, and people link to the second.
+/// The file name of the service worker. It has no hash, because browsers check this URL for a new release. Nor has
+/// `SINGLE_FILE`, because people link to it.
 const SERVICE_WORKER: &str = "service-worker.js";
 const SINGLE_FILE: &str = "partitura.html";
 
@@ -41,7 +43,7 @@ pub(crate) fn finish() -> Outcome {
     single_file::write(&site)
 }
 
-/// Tells the bar that shows the download of the app how many bytes will come.
+/// Sets the `max` of the page's download progress bar to the size of the app's wasm file, in bytes.
 fn add_app_size(site: &SiteFolder) -> Outcome {
     let app = site
         .names()?
@@ -51,7 +53,7 @@ fn add_app_size(site: &SiteFolder) -> Outcome {
     site.fill(PAGE, "<progress ", &format!("<progress max=\"{bytes}\" "))
 }
 
-/// Chromium fetches the style sheets in the page's body one after the other, unless they are announced.
+/// Adds a preload link for each style sheet. Otherwise Chromium fetches those in the page's body one after the other.
 fn preload_styles(site: &SiteFolder) -> Outcome {
     const FIRST: &str = "<link rel=\"stylesheet\"";
     let styles = site.names()?.into_iter().filter(|name| name.ends_with(".css"));
@@ -61,7 +63,7 @@ fn preload_styles(site: &SiteFolder) -> Outcome {
     site.fill(PAGE, FIRST, &(links + FIRST))
 }
 
-/// The start page is the first thing to arrive, and needs neither indents nor comments.
+/// Strips indentation and comments from the start page, because it is the first file to be downloaded.
 fn drop_indents(site: &SiteFolder) -> Outcome {
     let page = site.text(PAGE)?;
     let is_comment = |line: &str| {

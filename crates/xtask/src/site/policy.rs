@@ -6,7 +6,8 @@ use crate::Outcome;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use sha2::{Digest, Sha256};
 
-/// The styles of the start page are inside the page, so that it can be read after one request.
+/// Adds the hash of each inline style of the start page to the Content-Security-Policy. The styles are inline so that
+/// the page is readable after one request.
 pub(super) fn allow_inline_styles(site: &SiteFolder) -> Outcome {
     let page = site.text(PAGE)?;
     let styles = page
@@ -20,9 +21,9 @@ pub(super) fn allow_inline_styles(site: &SiteFolder) -> Outcome {
     Ok(())
 }
 
-/// The word of a policy that allows an inline element with exactly this text: `'sha256-…'`.
+/// Returns the Content-Security-Policy source that allows an inline element with exactly this text: `'sha256-…'`.
 pub(super) fn hash_source(text: &str) -> String {
-    // A browser hashes the text after it has made all line ends alike.
+    // A browser normalises line endings before it hashes the text.
     let hash = Sha256::digest(text.replace("\r\n", "\n"));
     format!("'sha256-{}'", BASE64_STANDARD.encode(hash))
 }

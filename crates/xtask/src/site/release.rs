@@ -1,4 +1,4 @@
-//! Makes a release of a site: each name has a hash, and a list names all files for the service worker.
+//! Turns a site into a release: each name gets a content hash, and a manifest lists all files for the service worker.
 
 use super::folder::SiteFolder;
 use super::{PAGE, SERVICE_WORKER};

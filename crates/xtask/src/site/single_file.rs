@@ -7,11 +7,12 @@ use crate::Outcome;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 
-/// The single file without its archive.
+/// The name of the HTML template for the single-file version, into which the archive is inserted.
 const SHELL: &str = "shell.html";
 const COMPRESSION_LEVEL: u8 = 6;
 
-/// Writes the script that unpacks into the shell. The shell's policy allows no other inline script.
+/// Inlines the unpacking script into the HTML template. The template's Content-Security-Policy allows no other inline
+/// script.
 pub(super) fn fill_shell(site: &SiteFolder) -> Outcome {
     let script = site.text("export/single-file.js")?;
     let shell = format!("export/{SHELL}");
@@ -19,7 +20,7 @@ pub(super) fn fill_shell(site: &SiteFolder) -> Outcome {
     site.fill(&shell, "{{script}}", &script)
 }
 
-/// Writes the single file of a finished site.
+/// Packs a finished site into one HTML file.
 pub(super) fn write(site: &SiteFolder) -> Outcome {
     let mut names = site.names()?;
     names.retain(|name| name != SERVICE_WORKER && !articles::has(name));
