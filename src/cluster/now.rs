@@ -60,10 +60,10 @@ fn broker(broker: &BrokerReplicas, per_square: usize) -> Html {
     let squares = broker
         .kinds()
         .into_iter()
-        .flat_map(|(kind, copies)| std::iter::repeat_n(kind, copies.div_ceil(per_square)));
-    let kinds = broker.kinds().into_iter().filter(|(_, copies)| *copies > 0);
+        .flat_map(|(kind, replicas)| std::iter::repeat_n(kind, replicas.div_ceil(per_square)));
+    let kinds = broker.kinds().into_iter().filter(|(_, replicas)| *replicas > 0);
     let kinds: Vec<String> = kinds
-        .map(|(kind, copies)| format!("{} {kind}", grouped(copies as u64)))
+        .map(|(kind, replicas)| format!("{} {kind}", grouped(replicas as u64)))
         .collect();
     let state = [(broker.is_down, "down"), (broker.is_controller, "controller")];
     let state: Vec<&str> = state.into_iter().filter_map(|(is, word)| is.then_some(word)).collect();

@@ -46,7 +46,7 @@ pub struct PageLayout {
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
     /// The replica whose files the view *Log* shows.
-    pub copy: Option<OpenedReplica>,
+    pub replica: Option<OpenedReplica>,
     /// The selected element of the picture, whose events are listed.
     pub selected: Option<Target>,
 

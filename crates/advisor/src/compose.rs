@@ -59,12 +59,12 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
         )
     };
 
-    let copies = topic.fewest_replicas().max(1);
+    let replication_factor = topic.fewest_replicas().max(1);
     let assignment = joined(
         topic
             .partitions
             .iter()
-            .map(|partition| joined(partition.replicas.iter().take(copies), ":")),
+            .map(|partition| joined(partition.replicas.iter().take(replication_factor), ":")),
         ",",
     );
     let minimum = topic

@@ -255,7 +255,11 @@ fn stage(
     let can_be_played = |partition: &&PartitionNow| can_be_reached(&report.state, topic, partition);
     let mut by_need: Vec<&PartitionNow> = topic.partitions.iter().filter(can_be_played).collect();
     sort_by_key(&mut by_need, |partition| {
-        (partition.leader.is_none(), partition.isr.len(), partition.copies())
+        (
+            partition.leader.is_none(),
+            partition.isr.len(),
+            partition.replica_count(),
+        )
     });
     let concerned = by_need
         .iter()

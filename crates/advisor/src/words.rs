@@ -10,7 +10,7 @@ pub(crate) fn count(number: usize, one: &str) -> String {
 }
 
 /// Formats a replica count: `1 replica`, `3 replicas`.
-pub(crate) fn copies(number: usize) -> String {
+pub(crate) fn replica_count(number: usize) -> String {
     format!("{number} {}", for_count(number, "replica", "replicas"))
 }
 

@@ -126,7 +126,7 @@ impl Chooser<'_> {
             keep("for ever", "delete", "-1"),
             keep("the last of each key", "compact", "604800000"),
         ];
-        let copies = self.setup.topics[self.home].replication_factor;
+        let replication_factor = self.setup.topics[self.home].replication_factor;
         let choices = [
             self.number("Partitions", Setting::PARTITIONS, Limits::MAX_PARTITIONS.into()),
             self.number(
@@ -134,7 +134,11 @@ impl Chooser<'_> {
                 Setting::REPLICATION_FACTOR,
                 self.setup.brokers.into(),
             ),
-            self.number("Minimum in-sync replicas", Setting::MIN_INSYNC_REPLICAS, copies.into()),
+            self.number(
+                "Minimum in-sync replicas",
+                Setting::MIN_INSYNC_REPLICAS,
+                replication_factor.into(),
+            ),
             self.one_of("Keep records", keep),
         ];
         // The key is a setting of the producers, but people look for it on the topic.

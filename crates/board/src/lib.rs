@@ -152,7 +152,7 @@ impl Board {
             return Some(PartId::new(PartKind::Service, name("service")));
         }
         let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
-        let is_derived = written.any(|name| name == topic.name) || setup.systems.regions.is_copy(&topic.name);
+        let is_derived = written.any(|name| name == topic.name) || setup.systems.regions.is_remote_topic(&topic.name);
         let has_records = topic.workload.rate.per_second > 0 || !topic.producer.client_id.is_empty();
         (topic.producers > 0 && (has_records || !is_derived))
             .then(|| PartId::new(PartKind::Producers, name("producers")))

@@ -113,13 +113,13 @@ impl Moment<'_> {
             .world
             .application_of(node)
             .filter(|_| matches!(node, NodeId::Consumer(_)));
-        let reads_copies = || {
+        let reads_side_topic = || {
             self.world
                 .consumer_app(node.number())
                 .is_some_and(|app| app.role() != Role::Main)
         };
         let group = group.map(|group| &self.world.setup().groups[group]);
-        group.is_some_and(|group| group.reads_committed() || group.application.has_transactions() && reads_copies())
+        group.is_some_and(|group| group.reads_committed() || group.application.has_transactions() && reads_side_topic())
     }
 
     /// The events of the step.

@@ -124,8 +124,8 @@ fn a_teacher_marks_a_design_by_a_file_of_their_own() {
     let readme = include_str!("../../../challenges/README.md");
     let own = readme.split("```toml\n").nth(1).unwrap().split("```").next().unwrap();
     let own = saved("sign-ups.toml", own);
-    let design = |copies: u8| {
-        let topic = format!("[[topic]]\nname = 'sign-ups'\npartitions = 4\nreplication.factor = {copies}");
+    let design = |replication_factor: u8| {
+        let topic = format!("[[topic]]\nname = 'sign-ups'\npartitions = 4\nreplication.factor = {replication_factor}");
         let group = "[[group]]\nname = 'greeters'\nconsumers = 4\nsink.name = 'mail'\nsink.dedup = 'on'";
         saved("greeters.toml", &format!("challenge = 'sign-ups'\n{topic}\n{group}"))
     };

@@ -277,7 +277,7 @@ fn the_journey_of_a_dead_letter_is_complete() {
             JourneyWhat::Failed { .. } => "failed",
             JourneyWhat::SentOn { .. } => "sent on",
             JourneyWhat::Stored => "stored",
-            JourneyWhat::CopyFailed(_) => "copy failed",
+            JourneyWhat::RetryWriteFailed(_) => "copy failed",
             JourneyWhat::DeadLetter => "dead letter",
             JourneyWhat::Processed => "processed",
             JourneyWhat::Crashed | JourneyWhat::Skipped => "lost",

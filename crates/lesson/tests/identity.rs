@@ -22,8 +22,8 @@ fn a_translated_offset_skips_no_record() {
         ("refresh.groups.interval.seconds", "5"),
     ];
     let run = Played::mirrored(&settings, &actions).until(35);
-    let copy = run.0.mirror_copy().unwrap();
-    let (in_all, in_east) = (copy.effects(), copy.sink());
+    let remote = run.0.remote_topic().unwrap();
+    let (in_all, in_east) = (remote.effects(), remote.sink());
     assert!(
         in_east.applied < in_all.applied,
         "east has passed what west has processed"

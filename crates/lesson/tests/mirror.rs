@@ -47,8 +47,8 @@ fn a_new_group_has_no_offsets_until_a_refresh_finds_it() {
         ];
         let world = failover(&settings, &actions, 25).0;
         let west = world.region(Region::West).unwrap();
-        let copy = west.mirror_copy().unwrap().topic_id().unwrap().partition_at(0);
-        assert_eq!(west.committed_offset("billing", copy).flatten().is_some(), is_found);
+        let remote = west.remote_topic().unwrap().topic_id().unwrap().partition_at(0);
+        assert_eq!(west.committed_offset("billing", remote).flatten().is_some(), is_found);
     }
 }
 
@@ -56,8 +56,8 @@ fn a_new_group_has_no_offsets_until_a_refresh_finds_it() {
 fn only_a_crash_makes_it_copy_records_twice() {
     for (end, copies_twice) in [("crash:mirror", true), ("stop:mirror", false)] {
         let run = failover(&[], &[(5_000, end), (6_000, "start:mirror"), (8_000, "rate:0")], 10);
-        let copy = run.0.region(Region::West).unwrap().mirror_copy().unwrap();
-        assert_eq!(copy.ledger().outcomes.stored_twice > 0, copies_twice, "{end}");
+        let remote = run.0.region(Region::West).unwrap().remote_topic().unwrap();
+        assert_eq!(remote.ledger().outcomes.stored_twice > 0, copies_twice, "{end}");
         assert_eq!(run.read("billing", "not_mirrored"), 0, "{end}");
     }
 }

@@ -63,7 +63,7 @@ impl Run {
     /// Returns a clone of the run that continues from this moment.
     pub(super) fn fork(&mut self) -> Self {
         let state = self.keyframe();
-        self.copy_with(state)
+        self.clone_with(state)
     }
 
     /// Whether keyframes may be missing before that moment.
@@ -80,7 +80,7 @@ impl Run {
         // The run itself leaves keyframes, too, and may have passed the scout.
         let is_ahead = |scout: &Run| last.is_none_or(|last| last.at_us() <= scout.now());
         let scout = self.travel.scout.take().filter(|scout| is_ahead(scout));
-        let mut scout = scout.unwrap_or_else(|| Box::new(self.copy_with(self.state_at(last))));
+        let mut scout = scout.unwrap_or_else(|| Box::new(self.clone_with(self.state_at(last))));
         scout.step = self.step_at(scout.now());
         let is_there = scout.run_slice(until);
         if self.travel.keyframes.is_due(&scout.world) {
@@ -107,7 +107,7 @@ impl Run {
         let mut earlier = self.travel.recall.take().unwrap_or_else(|| {
             let mut keyframes = self.travel.keyframes.all().iter();
             let before = keyframes.rfind(|keyframe| keyframe.events() < missing.start);
-            Box::new(self.copy_with(self.state_at(before)))
+            Box::new(self.clone_with(self.state_at(before)))
         });
         if earlier.run_slice(self.now()) || earlier.world.trace().count() >= missing.end {
             self.world.recall_events(earlier.world);
@@ -146,7 +146,7 @@ impl Run {
         self.travel.recall = None;
     }
 
-    fn copy_with(&self, state: Keyframe) -> Self {
+    fn clone_with(&self, state: Keyframe) -> Self {
         Self {
             plan: self.plan.clone(),
             setup: self.setup.clone(),

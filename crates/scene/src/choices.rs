@@ -22,7 +22,7 @@ pub struct Choices {
     /// How many times the user has paged to the next partitions, if not all of them fit.
     pub page: usize,
     /// The replica whose files the view *Log* lists.
-    pub copy: Option<(PartitionId, BrokerId)>,
+    pub replica: Option<(PartitionId, BrokerId)>,
     /// The picture that the view *Clients* shows. If `None`, it is derived from the run's setup.
     pub clients: Option<ClientsPicture>,
     /// The kind of lanes in the chart of the view *Groups*, and how far back in time they go.

@@ -176,12 +176,12 @@ fn first_letters(text: &str) -> &str {
     &text[..letters.map(char::len_utf8).sum()]
 }
 
-/// The id of a tile of that record. `copy` tells apart several tiles of one record.
-pub(crate) fn tile_id((subject, sequence): RecordId, copy: u16) -> TileId {
+/// The id of a tile of that record. `instance` tells apart several tiles of one record.
+pub(crate) fn tile_id((subject, sequence): RecordId, instance: u16) -> TileId {
     TileId {
         subject: subject.index() as u32,
         sequence,
-        copy,
+        instance,
     }
 }
 

@@ -23,7 +23,7 @@ pub const SHIPPED: [(&str, &str); 5] = shipped!(
 );
 
 /// The settings that count replicas, and so cannot exceed the number of brokers.
-const COPIES: [&Setting; 6] = [
+const REPLICA_COUNT_SETTINGS: [&Setting; 6] = [
     Setting::REPLICATION_FACTOR,
     Setting::DEFAULT_REPLICATION_FACTOR,
     Setting::MIN_INSYNC_REPLICAS,
@@ -64,8 +64,13 @@ pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, S
     }
     let brokers = settings.iter().find(|(name, _)| name == Setting::BROKERS.name);
     if let Some(brokers) = brokers.and_then(|(_, count)| count.trim().parse::<u8>().ok()) {
-        let is_above = |setting: &&Setting| setting.read(&setup).parse().is_ok_and(|copies: u8| copies > brokers);
-        for setting in COPIES.into_iter().filter(is_above) {
+        let is_above = |setting: &&Setting| {
+            setting
+                .read(&setup)
+                .parse()
+                .is_ok_and(|replicas: u8| replicas > brokers)
+        };
+        for setting in REPLICA_COUNT_SETTINGS.into_iter().filter(is_above) {
             or_set(&mut settings, setting, &brokers.to_string());
         }
     }

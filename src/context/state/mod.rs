@@ -238,7 +238,7 @@ impl PageState {
     fn change_subject(&mut self) {
         self.counts.subjects += 1;
         self.counts.versions += 1;
-        (self.layout.selected, self.layout.copy) = (None, None);
+        (self.layout.selected, self.layout.replica) = (None, None);
         self.layout.read_key = (None, self.layout.read_key.1 + 1);
     }
 }

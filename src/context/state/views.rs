@@ -28,8 +28,8 @@ impl PageState {
             Destination::Key(key) => self.layout.key = Some((key, KeyEncoding::Text)),
             Destination::Record(record) => self.layout.record = Some(record),
             Destination::PartitionBrokers(index) => self.layout.selected = Some(Target::Partition(index)),
-            Destination::PartitionLog(index) => self.open_copy(index, self.first_broker(index)),
-            Destination::ReplicaLog(index, broker) => self.open_copy(index, Some(broker)),
+            Destination::PartitionLog(index) => self.open_replica(index, self.first_broker(index)),
+            Destination::ReplicaLog(index, broker) => self.open_replica(index, Some(broker)),
         }
         let layout = &mut self.layout;
         if layout.is_lab {
@@ -78,9 +78,9 @@ impl PageState {
         }
     }
 
-    fn open_copy(&mut self, index: u16, broker: Option<BrokerId>) {
+    fn open_replica(&mut self, index: u16, broker: Option<BrokerId>) {
         let partition = self.panel_run().focus().topic_id().map(|id| id.partition_at(index));
-        self.layout.copy = partition.zip(broker);
+        self.layout.replica = partition.zip(broker);
     }
 
     /// The leader of a partition, or else its first replica.

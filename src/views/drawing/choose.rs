@@ -44,7 +44,7 @@ fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }
             follow(context, RecordName { subject, sequence });
         }
         (Some(Target::Files(partition, broker)), _) => context.change(|page| {
-            page.layout.copy = Some((partition, broker)).filter(|copy| page.layout.copy != Some(*copy));
+            page.layout.replica = Some((partition, broker)).filter(|replica| page.layout.replica != Some(*replica));
         }),
         (Some(Target::HashSteps), _) => choices.reduce_mut(|own| own.choices.has_hash_steps ^= true),
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),

@@ -42,7 +42,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
             .record
             .filter(|_| own.record_run == page.playback.run_number()),
         selected: page.layout.selected,
-        copy: page.layout.copy,
+        replica: page.layout.replica,
         // The chart with a lane for each member is too tall for a slide.
         chart: match own_choices.chart {
             (_, window) if page.layout.is_presenting => (ChartLanes::Partitions, window),

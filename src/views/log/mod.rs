@@ -30,7 +30,7 @@ fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
     let world = page.run(side).focus();
     let opened = page
         .layout
-        .copy
+        .replica
         .and_then(|(partition, broker)| world.replica_at(broker, partition));
     let row = |line: &[String; 4]| TableRow::new(line.iter().map(TableCell::new));
     let files = opened.map(|replica| Vec::from_iter(rows(replica.log()).iter().map(row)));

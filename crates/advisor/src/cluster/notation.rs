@@ -182,23 +182,28 @@ impl Notation {
 
     /// Returns the snippet that sets a topic's replication factor in the file that declares it. `None` if this syntax
     /// does not declare topics.
-    pub fn copies_block(&self, copies: u32) -> Option<CodeBlock> {
+    pub fn replication_factor_block(&self, replication_factor: u32) -> Option<CodeBlock> {
         let (language, text) = match self.syntax {
-            Syntax::StrimziTopic | Syntax::ConfluentTopic => ("yaml", format!("spec:\n  replicas: {copies}")),
+            Syntax::StrimziTopic | Syntax::ConfluentTopic => {
+                ("yaml", format!("spec:\n  replicas: {replication_factor}"))
+            }
             Syntax::HelmTopic => {
                 let path: Vec<&str> = self.prefix.split_terminator('.').collect();
-                ("yaml", nested(&path, "", &format!("replicationFactor: {copies}")))
+                (
+                    "yaml",
+                    nested(&path, "", &format!("replicationFactor: {replication_factor}")),
+                )
             }
-            Syntax::TerraformTopic => ("hcl", format!("replication_factor = {copies}")),
-            Syntax::AivenTopic => ("hcl", format!("replication = {copies}")),
-            Syntax::CreateCommand => ("sh", format!("--replication-factor {copies}")),
+            Syntax::TerraformTopic => ("hcl", format!("replication_factor = {replication_factor}")),
+            Syntax::AivenTopic => ("hcl", format!("replication = {replication_factor}")),
+            Syntax::CreateCommand => ("sh", format!("--replication-factor {replication_factor}")),
             _ => return None,
         };
         Some(CodeBlock { language, text })
     }
 
-    /// Whether the lines of [`Notation::copies_block`] apply to all topics that have this notation.
-    pub(crate) fn shares_copies(&self) -> bool {
+    /// Whether the lines of [`Notation::replication_factor_block`] apply to all topics that have this notation.
+    pub(crate) fn shares_replication_factor(&self) -> bool {
         self.syntax == Syntax::HelmTopic && !self.prefix.is_empty()
     }
 

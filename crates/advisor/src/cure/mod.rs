@@ -36,7 +36,7 @@ pub enum Subject {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Change {
     /// The minimum number of replicas that each partition needs.
-    pub copies: Option<usize>,
+    pub min_replicas: Option<usize>,
     /// The settings to change, as pairs of Kafka's name and the new value.
     pub settings: Vec<(&'static str, String)>,
 }
@@ -76,7 +76,7 @@ pub enum Step {
         /// The index of the topic.
         topic: usize,
         /// The minimum number of replicas of each partition afterwards.
-        copies: usize,
+        replica_count: usize,
         /// Whether the topic exists, and so needs a reassignment. Otherwise only the file that declares it changes.
         is_reassignment: bool,
         /// The partitions that get new replicas, sorted by partition index.
@@ -159,7 +159,7 @@ impl Cure {
                 .any(|later| matches!(later, Step::Set { name: again, .. } if *again == name))
         };
         let words = |(index, step): (usize, &Step)| match step {
-            Step::AddReplicas { copies, .. } => Some(words::copies(*copies)),
+            Step::AddReplicas { replica_count, .. } => Some(words::replica_count(*replica_count)),
             Step::Set { name, value, .. } if !is_set_again(index, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
             Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),

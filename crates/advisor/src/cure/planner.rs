@@ -33,9 +33,9 @@ impl<'s> Planner<'s> {
         let mut cure = Cure::default();
         let offsets_replication_factor = change
             .value(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR)
-            .and_then(|copies| copies.parse().ok());
+            .and_then(|replica_count| replica_count.parse().ok());
         let missing = change
-            .copies
+            .min_replicas
             .or(offsets_replication_factor)
             .unwrap_or(0)
             .saturating_sub(self.state.brokers.ids.len());
@@ -73,7 +73,7 @@ impl<'s> Planner<'s> {
                 if change.sets(Setting::ACKS) && partition.leader.is_some() && partition.isr.len() < needed {
                     cure.would_stop.push(&topic.name, partition.index);
                 }
-                if subject == Subject::Brokers && partition.copies() <= needed {
+                if subject == Subject::Brokers && partition.replica_count() <= needed {
                     cure.stopped_by_restart.push(&topic.name, partition.index);
                 }
                 is_unwell |= !partition.is_healthy();
@@ -88,9 +88,9 @@ impl<'s> Planner<'s> {
         let (topic, subject) = (&self.state.topics[index], Subject::Topic(index));
         let exists = topic.origin == TopicOrigin::Described;
         let settled = topic.settled(&self.state.brokers);
-        let moves = change
-            .copies
-            .map_or_else(Vec::new, |copies| self.moves(&settled, copies, new_brokers));
+        let moves = change.min_replicas.map_or_else(Vec::new, |replica_count| {
+            self.moves(&settled, replica_count, new_brokers)
+        });
         let minimum = change
             .value(MINIMUM)
             .and_then(|minimum| minimum.parse().ok())
@@ -113,10 +113,10 @@ impl<'s> Planner<'s> {
             settings.retain(|step| *step != set_minimum(minimum));
             settings.extend((fewest < minimum).then(|| set_minimum(minimum)));
         }
-        if let Some(copies) = change.copies {
+        if let Some(replica_count) = change.min_replicas {
             cure.steps.push(Step::AddReplicas {
                 topic: index,
-                copies,
+                replica_count,
                 is_reassignment: exists,
                 moves,
             });
@@ -158,9 +158,9 @@ impl<'s> Planner<'s> {
         must_wait || !cure.would_stop.is_empty()
     }
 
-    /// Assigns new replicas until each partition has `copies`. Prefers running brokers, then those in other zones, then
-    /// those with the fewest new replicas.
-    fn moves(&mut self, topic: &TopicState, copies: usize, new_brokers: &[NodeNumber]) -> Vec<Move> {
+    /// Assigns new replicas until each partition has `replica_count`. Prefers running brokers, then those in other
+    /// zones, then those with the fewest new replicas.
+    fn moves(&mut self, topic: &TopicState, replica_count: usize, new_brokers: &[NodeNumber]) -> Vec<Move> {
         let zone_of = self.zones.get_or_init(|| {
             let numbered = zones(self.state).into_iter().enumerate();
             numbered
@@ -176,7 +176,7 @@ impl<'s> Planner<'s> {
                 .filter(|id| !partition.adding.contains(id))
                 .collect();
             let mut after = before.clone();
-            while after.len() < copies {
+            while after.len() < replica_count {
                 let is_near = |id| {
                     zone_of
                         .get(id)
@@ -199,7 +199,7 @@ impl<'s> Planner<'s> {
         topic
             .partitions
             .iter()
-            .filter(|partition| partition.copies() < copies)
+            .filter(|partition| partition.replica_count() < replica_count)
             .map(filled)
             .collect()
     }

@@ -90,13 +90,17 @@ impl<'s> Elections<'s> {
         };
         let after = *self.known.entry(failure).or_insert_with(|| failure.aftermath());
         // A replica that a reassignment is adding only counts once it is in sync.
-        let is_copy = |id: &&NodeNumber| !partition.adding.contains(id) || partition.isr.contains(id);
+        let counts_as_replica = |id: &&NodeNumber| !partition.adding.contains(id) || partition.isr.contains(id);
         PartitionOutcome {
             leader: after.leader.map(|place| partition.replicas[usize::from(place.0)]),
             goes_offline: partition.leader.is_some() && after.leader.is_none(),
             starts_refusing: after.starts_refusing,
             is_unclean: after.is_unclean,
-            is_only_replica: partition.replicas.iter().filter(is_copy).all(|id| failed.contains(id)),
+            is_only_replica: partition
+                .replicas
+                .iter()
+                .filter(counts_as_replica)
+                .all(|id| failed.contains(id)),
         }
     }
 }

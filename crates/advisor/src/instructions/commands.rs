@@ -128,13 +128,13 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
             }
         }
         Step::AddReplicas {
-            copies,
+            replica_count,
             is_reassignment,
             ..
         } => {
-            let declared = declared_replication_factor(report, &shared.topics, *copies, *is_reassignment);
+            let declared = declared_replication_factor(report, &shared.topics, *replica_count, *is_reassignment);
             if *is_reassignment {
-                reassignment(report, shared, *copies, declared)
+                reassignment(report, shared, *replica_count, declared)
             } else {
                 declared
             }
@@ -216,7 +216,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
     }
 }
 
-fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: Parts) -> Parts {
+fn reassignment(report: &Report, shared: &SharedStep, replica_count: usize, declared: Parts) -> Parts {
     let topics = &shared.topics;
     let commands = |file: &str, replicas: fn(&Move) -> &Vec<u32>| {
         // With several topics, the JSON has one line per topic instead of one per partition.
@@ -248,7 +248,7 @@ fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: P
         " The paste lacks some partitions, and so does this."
     };
     let cost = format!(
-        "This gives {} {copies} replicas, in {}. The new ones need disk space, and are copied at {} MB/s.{partial}",
+        "This gives {} {replica_count} replicas, in {}. The new ones need disk space, and are copied at {} MB/s.{partial}",
         names(topics),
         words::count(shared.moves.iter().map(|moves| moves.len()).sum(), "partition"),
         THROTTLE / 1_000_000
@@ -273,21 +273,25 @@ fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: P
 
 /// Returns the instructions to set the replication factor in the file that declares the topics. Empty for existing
 /// topics that no file declares.
-fn declared_replication_factor(report: &Report, topics: &[&TopicState], copies: usize, exists: bool) -> Parts {
+fn declared_replication_factor(report: &Report, topics: &[&TopicState], replica_count: usize, exists: bool) -> Parts {
     let Some(pasted) = report.cluster.topics.get(&topics[0].name) else {
-        let value = copies.to_string();
+        let value = replica_count.to_string();
         return super::settings::of_brokers(report, &[(Setting::DEFAULT_REPLICATION_FACTOR.name, &value)]);
     };
     let (names, notation) = (names(topics), &pasted.settings.notation);
-    let block = |copies: Option<u32>| notation.copies_block(copies?).map(Block::Code);
-    let change = match block(Some(copies as u32)) {
-        Some(block) if notation.shares_copies() => vec![text(format!("Set this once. It counts for {names}:")), block],
+    let block = |replica_count: Option<u32>| notation.replication_factor_block(replica_count?).map(Block::Code);
+    let change = match block(Some(replica_count as u32)) {
+        Some(block) if notation.shares_replication_factor() => {
+            vec![text(format!("Set this once. It counts for {names}:")), block]
+        }
         Some(block) => {
             let is = for_count(topics.len(), "is", "are");
             vec![text(format!("Set this where {names} {is} declared:")), block]
         }
         None if exists => return Parts::default(),
-        None => vec![text(format!("Create {names} with a replication factor of {copies}."))],
+        None => vec![text(format!(
+            "Create {names} with a replication factor of {replica_count}."
+        ))],
     };
     let later = (!exists).then(|| {
         text("If a topic exists already, it needs a reassignment. A paste of its describe gives you the commands.")

@@ -155,10 +155,10 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
     let settings = &report.cluster.brokers.settings;
     let mut parts = in_file(settings, "each broker and controller", new);
     let value = |name: &str| new.iter().find(|(set, _)| *set == name)?.1.parse::<usize>().ok();
-    let copies = value(OFFSETS_REPLICATION_FACTOR.name).unwrap_or_else(|| offsets_replication_factor(report));
-    if value(MINIMUM) >= Some(copies) {
-        let copies = words::copies(copies);
-        let first = format!("__consumer_offsets gets this minimum, too, and has only {copies}. Give it 3 first.");
+    let replicas = value(OFFSETS_REPLICATION_FACTOR.name).unwrap_or_else(|| offsets_replication_factor(report));
+    if value(MINIMUM) >= Some(replicas) {
+        let replicas = words::replica_count(replicas);
+        let first = format!("__consumer_offsets gets this minimum, too, and has only {replicas}. Give it 3 first.");
         parts.change.insert(0, text(first));
     }
     for new in new.iter().filter(|(name, _)| Role::Topic.settings().contains(name)) {

@@ -24,8 +24,8 @@ pub(super) struct SharedStep<'r> {
 #[derive(PartialEq)]
 enum Wording<'r> {
     Repair,
-    Copies {
-        copies: usize,
+    Replicas {
+        replica_count: usize,
         exists: bool,
         undo: Option<CodeBlock>,
     },
@@ -102,18 +102,18 @@ impl<'r> SharedStep<'r> {
             (Step::Repair { .. }, _) => Wording::Repair,
             (
                 Step::AddReplicas {
-                    copies,
+                    replica_count,
                     is_reassignment,
                     ..
                 },
                 Some(pasted),
-            ) => Wording::Copies {
-                copies: *copies,
+            ) => Wording::Replicas {
+                replica_count: *replica_count,
                 exists: *is_reassignment,
                 undo: pasted
                     .settings
                     .notation
-                    .copies_block(self.topics[0].replication_factor.unwrap_or(0)),
+                    .replication_factor_block(self.topics[0].replication_factor.unwrap_or(0)),
             },
             (Step::Set { name, value, .. }, Some(pasted)) => Wording::Setting {
                 new: (name, value),

@@ -4,14 +4,14 @@ use super::Health;
 use crate::client_check::number_or_default;
 use crate::cluster::Cluster;
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
-use crate::words::{and_list, copies, count};
+use crate::words::{and_list, count, replica_count};
 use partitura_engine::setup::Setting;
 use partitura_format::for_count;
 
 /// A topic that the brokers create for themselves.
 struct InternalTopic {
     name: &'static str,
-    copies: &'static Setting,
+    replication_factor: &'static Setting,
     minimum: &'static Setting,
     /// The feature that needs the topic, as a noun for a message.
     users: &'static str,
@@ -22,14 +22,14 @@ struct InternalTopic {
 const INTERNAL_TOPICS: [InternalTopic; 2] = [
     InternalTopic {
         name: OFFSETS_TOPIC,
-        copies: Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
+        replication_factor: Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
         minimum: Setting::MIN_INSYNC_REPLICAS,
         users: "consumer group",
         is_essential: true,
     },
     InternalTopic {
         name: "__transaction_state",
-        copies: Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
+        replication_factor: Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
         minimum: Setting::TRANSACTION_STATE_LOG_MIN_ISR,
         users: "transaction",
         is_essential: false,
@@ -82,10 +82,10 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
     {
         let InternalTopic { name, users, .. } = internal;
         let (wanted, minimum) = (
-            number_or_default(settings, internal.copies),
+            number_or_default(settings, internal.replication_factor),
             number_or_default(settings, internal.minimum),
         );
-        let is_set = settings.get(internal.copies).is_some();
+        let is_set = settings.get(internal.replication_factor).is_some();
         if let Some(brokers) = brokers.filter(|brokers| cluster.brokers.is_declared && wanted > *brokers) {
             let harm = format!(
                 "and {}. Kafka then cannot create {name}, and no {users} works.",
@@ -97,12 +97,12 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
                 Health::Note
             };
             findings.push(match is_set {
-                true => (health, format!("{} is {wanted}, {harm}", internal.copies)),
+                true => (health, format!("{} is {wanted}, {harm}", internal.replication_factor)),
                 false => (
                     health,
                     format!(
                         "{} is not set. Unless an image sets it, it is {wanted}, {harm}",
-                        internal.copies
+                        internal.replication_factor
                     ),
                 ),
             });
@@ -114,7 +114,7 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
             };
             let text = format!(
                 "{name} gets {}, and {} is {minimum}. So each restart of a broker stops some of the {users}s.{older}",
-                copies(wanted as usize),
+                replica_count(wanted as usize),
                 internal.minimum
             );
             findings.push((Health::Note, text));

@@ -1,10 +1,10 @@
 //! The report section *Now*: what was broken in the cluster when the pasted output was taken.
 
-mod copies;
 mod declared;
+mod replicas;
 
 pub use crate::diagnosis::Health;
-pub use copies::BrokerReplicas;
+pub use replicas::BrokerReplicas;
 
 use crate::client_check;
 use crate::cluster::{Cluster, KafkaVersion};

@@ -158,16 +158,19 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
     ];
     // Kafka cannot create its internal topics with more replicas than brokers.
     let number = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
-    let log_copies = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
+    let transaction_log_replicas = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
     let internal = [
         (
             Setting::OFFSETS_TOPIC_REPLICATION_FACTOR.name,
             number(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR),
         ),
-        (Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR.name, log_copies),
+        (
+            Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR.name,
+            transaction_log_replicas,
+        ),
         (
             Setting::TRANSACTION_STATE_LOG_MIN_ISR.name,
-            number(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(log_copies),
+            number(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(transaction_log_replicas),
         ),
         ("share.coordinator.state.topic.replication.factor", setup.brokers.min(3)),
         ("share.coordinator.state.topic.min.isr", setup.brokers.min(2)),

@@ -169,7 +169,7 @@ pub(super) fn about_topic(topic: &TopicState) -> String {
         partitions,
         topic
             .replication_factor
-            .map(|copies| format!("replication factor {copies}")),
+            .map(|factor| format!("replication factor {factor}")),
         Some(topic.min_isr.map_or_else(
             || "min.insync.replicas not known".to_owned(),
             |minimum| format!("min.insync.replicas={minimum}"),
@@ -181,13 +181,13 @@ pub(super) fn about_topic(topic: &TopicState) -> String {
     let others = topic
         .partitions
         .iter()
-        .filter(|partition| Some(partition.copies() as u32) != topic.replication_factor);
+        .filter(|partition| Some(partition.replica_count() as u32) != topic.replication_factor);
     let others = others.filter(|_| topic.origin == TopicOrigin::Described);
     let others = and_list(others.map(|partition| {
         format!(
             "partition {} has {}",
             partition.index,
-            words::copies(partition.copies())
+            words::replica_count(partition.replica_count())
         )
     }));
     let others = if others.is_empty() {

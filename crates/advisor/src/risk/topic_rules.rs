@@ -18,7 +18,7 @@ pub(super) static RULES: [Rule; 6] = [
         story: "A broker loses its disk.",
         harm: Harm::LOST,
         check: Check::Topic {
-            concerns: |topic, partition| topic.replication_factor.is_some() && partition.copies() == 1,
+            concerns: |topic, partition| topic.replication_factor.is_some() && partition.replica_count() == 1,
             cure: sound,
         },
         inject_faults: |moment| {
@@ -35,7 +35,7 @@ pub(super) static RULES: [Rule; 6] = [
         harm: Harm::STOPPED,
         check: Check::Topic {
             concerns: |topic, partition| {
-                topic.replication_factor.is_some() && (2..=topic.minimum()).contains(&partition.copies())
+                topic.replication_factor.is_some() && (2..=topic.minimum()).contains(&partition.replica_count())
             },
             cure: sound,
         },
@@ -50,7 +50,7 @@ pub(super) static RULES: [Rule; 6] = [
         story: "The followers stop for a moment. Then the leader loses its disk.",
         harm: Harm::LOST,
         check: Check::Topic {
-            concerns: |topic, partition| topic.min_isr == Some(1) && partition.copies() > 1,
+            concerns: |topic, partition| topic.min_isr == Some(1) && partition.replica_count() > 1,
             cure: sound,
         },
         inject_faults: |moment| {
@@ -67,7 +67,7 @@ pub(super) static RULES: [Rule; 6] = [
         story: "A follower stops. The other replicas take more records, and stop too. The follower comes back first.",
         harm: Harm::LOST,
         check: Check::Topic {
-            concerns: |topic, partition| topic.is_unclean && partition.copies() > 1,
+            concerns: |topic, partition| topic.is_unclean && partition.replica_count() > 1,
             cure: |_| Change::default().with(Setting::UNCLEAN_LEADER_ELECTION_ENABLE, false),
         },
         inject_faults: |moment| {
@@ -130,7 +130,7 @@ pub(crate) fn sound(topic: &TopicState) -> Change {
     let wanted = (fewest < 3).then(|| topic.replication_factor.map_or(3, |factor| factor.clamp(3, 5)) as usize);
     let minimum = topic.minimum().clamp(2, wanted.unwrap_or(fewest) - 1);
     let change = Change {
-        copies: wanted,
+        min_replicas: wanted,
         ..Change::default()
     };
     change

@@ -68,7 +68,7 @@ impl ClusterSize {
 
     fn load_formulas(&self) -> [SizingFormula; 8] {
         let (given, load) = (&self.inputs, &self.load);
-        let (writes, peak, copies) = (speed(load.writes), speed(load.peak_writes), given.copies);
+        let (writes, peak, replicas) = (speed(load.writes), speed(load.peak_writes), given.copies);
         [
             formula(
                 "Writes",
@@ -97,20 +97,20 @@ impl ClusterSize {
                 "Network in",
                 speed(load.network_in),
                 "peak writes × replicas",
-                format!("{peak} × {copies}"),
+                format!("{peak} × {replicas}"),
             ),
             formula(
                 "Network out",
                 speed(load.network_out),
                 "peak writes × (replicas − 1 + groups)",
-                format!("{peak} × ({copies} − 1 + {})", four_digits_rounded(given.groups)),
+                format!("{peak} × ({replicas} − 1 + {})", four_digits_rounded(given.groups)),
             ),
             formula(
                 "Stored",
                 bytes_rounded(load.stored),
                 "writes × retention × replicas",
                 format!(
-                    "{writes} × {} × {} s × {copies}",
+                    "{writes} × {} × {} s × {replicas}",
                     four_digits_rounded(given.retention_days),
                     four_digits_rounded(DAY_S)
                 ),

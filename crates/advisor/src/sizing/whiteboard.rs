@@ -63,7 +63,7 @@ impl ClusterSize {
 
     fn load_steps(&self) -> [(String, String); 5] {
         let (given, load) = (&self.inputs, &self.load);
-        let (writes, peak, copies) = (speed(load.writes), speed(load.peak_writes), given.copies);
+        let (writes, peak, replicas) = (speed(load.writes), speed(load.peak_writes), given.copies);
         let (daily, stored, day) = (
             bytes_rounded(load.daily),
             bytes_rounded(load.stored),
@@ -88,9 +88,9 @@ impl ClusterSize {
             ),
             (
                 format!(
-                    "× {copies} ≈ {} in; × {} ≈ {} out",
+                    "× {replicas} ≈ {} in; × {} ≈ {} out",
                     speed(load.network_in),
-                    four_digits_rounded(copies - 1.0 + given.groups),
+                    four_digits_rounded(replicas - 1.0 + given.groups),
                     speed(load.network_out)
                 ),
                 "Each replica comes in once. Each follower and each group reads it all.".to_owned(),
@@ -105,7 +105,7 @@ impl ClusterSize {
             ),
             (
                 format!(
-                    "{daily} × {} × {copies} ≈ {stored}; ÷ {} ≈ {}",
+                    "{daily} × {} × {replicas} ≈ {stored}; ÷ {} ≈ {}",
                     four_digits_rounded(given.retention_days),
                     four_digits_rounded(1.0 - given.free_disk_percent / 100.0),
                     bytes_rounded(load.disk)

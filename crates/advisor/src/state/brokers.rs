@@ -51,7 +51,7 @@ pub struct Quorum {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Evidence {
     /// The broker has a replica, and nothing else is known.
-    Copy,
+    HasReplica,
     OutOfSync,
     Runs,
 }
@@ -97,7 +97,7 @@ impl BrokerStates {
         let by_default = known
             .settings
             .number(Setting::DEFAULT_REPLICATION_FACTOR)
-            .map(|copies| copies as u32);
+            .map(|factor| factor as u32);
         let enough = max_replication_factor.chain(by_default).fold(3, u32::max);
         let wanted = count
             .or((!is_known).then_some(enough))
@@ -169,11 +169,11 @@ fn evidence_by_broker(cluster: &Cluster) -> BTreeMap<NodeNumber, Evidence> {
             let evidence = match (partition.leader, &partition.isr) {
                 (Leader::Broker(leader), _) if leader == *replica => Evidence::Runs,
                 // A replica that is being added is not in sync yet, which says nothing about its broker.
-                _ if partition.adding.contains(replica) => Evidence::Copy,
+                _ if partition.adding.contains(replica) => Evidence::HasReplica,
                 (Leader::None, _) => Evidence::OutOfSync,
                 (_, Some(isr)) if isr.contains(replica) => Evidence::Runs,
                 (_, Some(_)) => Evidence::OutOfSync,
-                (_, None) => Evidence::Copy,
+                (_, None) => Evidence::HasReplica,
             };
             let known = evidence_by_broker.entry(*replica).or_insert(evidence);
             *known = evidence.max(*known);

@@ -41,11 +41,11 @@ fn usual_replication_factor(partitions: &[PartitionNow]) -> Option<u32> {
     let mut counts: Vec<usize> = Vec::new();
     partitions
         .iter()
-        .for_each(|partition| *grown(&mut counts, partition.copies()) += 1);
+        .for_each(|partition| *grown(&mut counts, partition.replica_count()) += 1);
     (0..)
         .zip(counts)
         .max_by_key(|(_, count)| *count)
-        .map(|(copies, _)| copies)
+        .map(|(replication_factor, _)| replication_factor)
 }
 
 struct Placer<'c> {
@@ -133,13 +133,13 @@ impl<'c> Placer<'c> {
         state
     }
 
-    fn place(&mut self, partitions: u32, copies: u32) -> Vec<PartitionNow> {
-        let copies = copies.clamp(1, self.usable.len() as u32);
+    fn place(&mut self, partitions: u32, replication_factor: u32) -> Vec<PartitionNow> {
+        let replication_factor = replication_factor.clamp(1, self.usable.len() as u32);
         let partitions = partitions
-            .min(self.replicas_left.min(MAX_REPLICATION_FACTOR) / copies)
+            .min(self.replicas_left.min(MAX_REPLICATION_FACTOR) / replication_factor)
             .max(1);
-        self.replicas_left = self.replicas_left.saturating_sub(partitions * copies);
-        let placed = place(&mut self.random, partitions, copies, &self.usable);
+        self.replicas_left = self.replicas_left.saturating_sub(partitions * replication_factor);
+        let placed = place(&mut self.random, partitions, replication_factor, &self.usable);
         let placed = placed.expect("invariant copies-fit: there is a broker for each replica, and none is fenced");
         let is_down = |broker| self.brokers.is_down(broker);
         let partition = |(index, replicas)| {

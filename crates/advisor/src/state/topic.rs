@@ -84,7 +84,11 @@ impl TopicState {
 
     /// Returns the lowest replica count among the topic's partitions.
     pub fn fewest_replicas(&self) -> usize {
-        self.partitions.iter().map(PartitionNow::copies).min().unwrap_or(0)
+        self.partitions
+            .iter()
+            .map(PartitionNow::replica_count)
+            .min()
+            .unwrap_or(0)
     }
 
     /// Returns the topic as it will be once its reassignments complete. Rules and remedies apply to that state.
@@ -158,7 +162,7 @@ impl PartitionNow {
     }
 
     /// Returns the number of replicas, without those that a reassignment is still adding.
-    pub fn copies(&self) -> usize {
+    pub fn replica_count(&self) -> usize {
         self.replicas.len().saturating_sub(self.adding.len())
     }
 

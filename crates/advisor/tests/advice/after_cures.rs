@@ -19,16 +19,19 @@ fn take(step: &Step, cluster: &mut Cluster, state: &ClusterState) {
         Step::AddControllers => cluster.controllers.as_mut().unwrap().count = 3,
         Step::ShareMinimum(_) => cluster.brokers.keep_minimum_alone = Some(false),
         Step::AddReplicas {
-            topic, copies, moves, ..
+            topic,
+            replica_count,
+            moves,
+            ..
         } => {
             let Some(topic) = cluster.topics.get_mut(&state.topics[*topic].name) else {
                 return set(
                     &mut cluster.brokers.settings,
                     "default.replication.factor",
-                    &copies.to_string(),
+                    &replica_count.to_string(),
                 );
             };
-            topic.replication_factor = Some(*copies as u32);
+            topic.replication_factor = Some(*replica_count as u32);
             for partition in &mut topic.partitions {
                 if let Some(moved) = moves.iter().find(|moved| moved.index == partition.index) {
                     (partition.replicas, partition.isr) = (moved.after.clone(), Some(moved.after.clone()));

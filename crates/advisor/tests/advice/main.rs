@@ -44,10 +44,10 @@ fn report(texts: &[&str]) -> Report {
 /// What Kafka 4 prints for a topic. A partition is its replicas, or `replicas/isr`, or `replicas/isr/more columns`. The
 /// first copy in sync leads.
 fn describe(name: &str, configs: &str, partitions: &[&str]) -> String {
-    let copies = partitions[0].split('/').next().unwrap().split(',').count();
+    let replication_factor = partitions[0].split('/').next().unwrap().split(',').count();
     let id = "MyK8lAti_r-PKmAcaeYUwg";
     let mut text = format!(
-        "Topic: {name}\tTopicId: {id}\tPartitionCount: {}\tReplicationFactor: {copies}\tConfigs: {configs}\n",
+        "Topic: {name}\tTopicId: {id}\tPartitionCount: {}\tReplicationFactor: {replication_factor}\tConfigs: {configs}\n",
         partitions.len()
     );
     for (index, partition) in partitions.iter().enumerate() {

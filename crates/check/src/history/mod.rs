@@ -454,7 +454,7 @@ impl History {
             partition.note_kept(replica, known_to, leader, world.now());
         }
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
-            partition.note_copied(replica, before.high_watermark, world.now());
+            partition.note_replicated(replica, before.high_watermark, world.now());
         }
         // Until the broker has registered again, its leader assumes that it still has its earlier records, including
         // uncommitted ones.

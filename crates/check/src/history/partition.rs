@@ -351,15 +351,15 @@ impl PartitionHistory {
     /// if it has batches of a transaction, and was away until the leader's cleaner had removed the marker. The
     /// transaction then stays open in its log, and the producer's next marker decides it. Each broker cleans by itself,
     /// and `ProducerAppendInfo.append` ignores an empty control batch.
-    pub(super) fn note_copied(&mut self, follower: &Replica, from: Offset, now: Micros) {
+    pub(super) fn note_replicated(&mut self, follower: &Replica, from: Offset, now: Micros) {
         let is_missed = |marker: &LogEntry| {
             self.removal.is_past_horizon(marker, &self.script.log, now)
                 && stored_at(follower, marker.base_offset).is_none_or(|entry| entry.batch.marker().is_none())
                 && (self.removal.ended_by(marker).iter()).any(|offset| stored_at(follower, *offset).is_some())
         };
         let has_missed = self.script.log.cleanup.compact && {
-            let mut copied = self.committed_between(from, follower.log.end());
-            copied.any(|entry| entry.batch.is_control() && is_missed(entry))
+            let mut replicated = self.committed_between(from, follower.log.end());
+            replicated.any(|entry| entry.batch.is_control() && is_missed(entry))
         };
         self.has_missed_marker |= has_missed;
     }

@@ -25,7 +25,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 .filter(|remote| (remote.segment.base..remote.end).contains(&entry.base_offset));
             around
                 .flat_map(|remote| &remote.entries)
-                .any(|copy| is_same(copy, entry))
+                .any(|remote_entry| is_same(remote_entry, entry))
         };
         // A follower may not know yet that its leader has deleted records.
         let from = before.local_start.max(change.now.start).max(history.deleted_before());

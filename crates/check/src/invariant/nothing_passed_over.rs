@@ -141,8 +141,9 @@ impl Invariant for Rule {
         }
         for commit in self.commits.of_step(moment) {
             // MirrorMaker commits what the group has processed in the other region. The end of a storm compares both.
-            let copy = moment.world.mirror_copy().and_then(Focus::topic_id);
-            let is_promised = commits_after_processing(&commit.group, moment) && copy != Some(commit.partition.topic);
+            let remote_topic = moment.world.remote_topic().and_then(Focus::topic_id);
+            let is_promised =
+                commits_after_processing(&commit.group, moment) && remote_topic != Some(commit.partition.topic);
             let waiver = (!is_promised).then_some(Waiver::Settings);
             if !moment.applies(waiver.or_else(|| moment.history.member_waiver(&commit.group, moment.world))) {
                 continue;

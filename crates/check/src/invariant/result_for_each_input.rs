@@ -38,7 +38,7 @@ enum Written {
     /// A result, in the topic with that index.
     Result(usize),
     /// A retry record or dead letter, in the topic with that [`stage`].
-    Copy(usize),
+    Forwarded(usize),
 }
 
 /// Returns the index of a partition's topic in the group's retry chain, with the role that reads it: 0 for the topic of
@@ -53,9 +53,9 @@ fn stage(partition: PartitionId, moment: &Moment, focus: Focus) -> Option<(usize
 /// partition.
 fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, RecordId)> {
     if let Some((stage @ 1.., _)) = stage(part.partition, moment, focus) {
-        let copies = part.batches.iter().flat_map(|entry| entry.batch.records());
-        return copies
-            .map(|copy| (Written::Copy(stage), (copy.subject, copy.sequence)))
+        let records = part.batches.iter().flat_map(|entry| entry.batch.records());
+        return records
+            .map(|written| (Written::Forwarded(stage), (written.subject, written.sequence)))
             .collect();
     }
     let results = results_in(part, moment, focus).into_iter();
@@ -68,7 +68,7 @@ fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, Recor
 fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> bool {
     let mut later = stage + 1..=focus.group().side_roles().len();
     let mut outputs = focus.setup().outputs_of(focus.group);
-    outputs.all(|output| has(Written::Result(output))) || later.any(|stage| has(Written::Copy(stage)))
+    outputs.all(|output| has(Written::Result(output))) || later.any(|stage| has(Written::Forwarded(stage)))
 }
 
 impl Rule {

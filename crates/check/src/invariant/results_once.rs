@@ -69,8 +69,8 @@ impl Rule {
             let from = self.read.insert(id, history.committed_end()).unwrap_or(0);
             let batches = history.committed_between(from, Offset::MAX);
             for (offset, record) in batches.flat_map(LogEntry::records) {
-                let copies = self.inputs.entry((record.subject, record.sequence)).or_default();
-                copies.push((id, offset));
+                let occurrences = self.inputs.entry((record.subject, record.sequence)).or_default();
+                occurrences.push((id, offset));
             }
         }
     }
@@ -81,7 +81,7 @@ impl Rule {
         moment: &Moment,
         focus: Focus,
     ) -> Result<(), Broken> {
-        let copies = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
+        let occurrences = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
         let is_read = |(id, offset): &&(PartitionId, Offset)| {
             let history = moment.history.partition(*id);
             history.is_some_and(|own| {
@@ -89,13 +89,13 @@ impl Rule {
                     .is_some_and(|entry| is_input(entry, own, focus))
             })
         };
-        let inputs = copies.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
-        let of_copy = |(id, _): &(PartitionId, Offset)| {
+        let inputs = occurrences.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
+        let waiver_of_occurrence = |(id, _): &(PartitionId, Offset)| {
             waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };
-        let waiver = match copies {
+        let waiver = match occurrences {
             [] => moment.history.topic_loss(&focus.topic().name),
-            _ => copies.iter().find_map(of_copy),
+            _ => occurrences.iter().find_map(waiver_of_occurrence),
         };
         let results = self.results.entry((output, record)).or_default();
         *results += 1;

@@ -66,8 +66,8 @@ impl GroupInvariant for Rule {
                 .history
                 .partition(partition)
                 .and_then(|own| own.committed_at(offset));
-            let is_copy = entry.is_some_and(|entry| !matches!(entry.batch.producer, NodeId::Producer(_)));
-            let Some((producer, key, sent)) = (!is_copy).then(|| self.sent.remove(&record)).flatten() else {
+            let is_redriven = entry.is_some_and(|entry| !matches!(entry.batch.producer, NodeId::Producer(_)));
+            let Some((producer, key, sent)) = (!is_redriven).then(|| self.sent.remove(&record)).flatten() else {
                 continue;
             };
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
@@ -75,14 +75,14 @@ impl GroupInvariant for Rule {
             // A consumer that has lost its partition still processes the records that it has polled. The next owner may
             // have found those records removed. And the group sees a record late if only its duplicate is left.
             let is_removed = || {
-                let copies = moment
+                let offsets = moment
                     .history
                     .partition(partition)
                     .into_iter()
                     .flat_map(|own| own.offsets_of(record));
-                copies
+                offsets
                     .chain([offset])
-                    .any(|copy| moment.may_have_removed(partition, copy))
+                    .any(|stored_offset| moment.may_have_removed(partition, stored_offset))
             };
             let waiver = waiver(moment, focus, partition, producer);
             if moment.applies(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed))) && is_late {

@@ -72,9 +72,9 @@ pub(super) fn brokers(setup: &mut Setup, draw: &mut Draw) {
 
 pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     setup.topics.add(topic);
-    let copies = setup.stormy_topic().replication_factor;
+    let replication_factor = setup.stormy_topic().replication_factor;
     set(setup, topic, "partitions", &draw.small(1, 3));
-    set(setup, topic, "replication.factor", &copies);
+    set(setup, topic, "replication.factor", &replication_factor);
     set(setup, topic, "producers", &draw.small(1, 2));
     set(setup, topic, "acks", &"all");
     set(setup, topic, "enable.idempotence", &true);

@@ -54,8 +54,10 @@ fn disagreement(world: &World, checker: &Checker) -> Option<String> {
 /// of the violation.
 fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     let (source, history) = (world.mirrored()?, checker.history());
-    let copy = world.mirror_copy().map_or("", |copy| &copy.topic().name);
-    let waiver = loss(&[&source.topic().name, copy, CONNECT_OFFSETS_TOPIC], checker)
+    let remote_topic = world
+        .remote_topic()
+        .map_or("", |remote_topic| &remote_topic.topic().name);
+    let waiver = loss(&[&source.topic().name, remote_topic, CONNECT_OFFSETS_TOPIC], checker)
         .or_else(|| history.group_loss(source.group().name(), world));
     [Region::East, Region::West].into_iter().find_map(|region| {
         let waiver = waiver.or_else(|| refuses_old_records(world.region(region.other())?).then_some(Waiver::Settings));
@@ -63,7 +65,7 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
             return None;
         }
         let missing = (
-            world.mirrored_from(region)?.not_copied,
+            world.mirrored_from(region)?.not_mirrored,
             world
                 .unprocessed_from(region)
                 .filter(|_| has_consumer(world.mirrored()))
@@ -85,10 +87,10 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
 /// broker's setting of that name. A record keeps its timestamp, so it can be too old when it arrives, and at each later
 /// attempt.
 fn refuses_old_records(target: &World) -> bool {
-    let copy = target
-        .mirror_copy()
-        .and_then(|copy| target.authoritative_image().topic(&copy.topic().name));
-    let log = copy.and_then(|(_, topic)| topic.log.as_deref());
+    let remote_topic = target
+        .remote_topic()
+        .and_then(|remote_topic| target.authoritative_image().topic(&remote_topic.topic().name));
+    let log = remote_topic.and_then(|(_, topic)| topic.log.as_deref());
     log.is_some_and(|log| log.timestamp_before_max.0.is_some())
         && target.process_of(NodeId::System(System::Mirror)) != Some(ProcessState::Running)
 }

@@ -229,9 +229,9 @@ fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 }
 
 fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
-    let copy = format!("west.{TOPIC}");
-    let mut possible_faults = topic_and_group(&format!("{TOPIC},{copy}"), setup, draw);
-    same_partitions(&copy, setup);
+    let remote_topic = format!("west.{TOPIC}");
+    let mut possible_faults = topic_and_group(&format!("{TOPIC},{remote_topic}"), setup, draw);
+    same_partitions(&remote_topic, setup);
     set_for_run(setup, "mirror.topic", &TOPIC);
     set_for_run(setup, "mirror.direction", &"both-ways");
     set_for_run(setup, "offset.flush.interval.ms", &draw.between(500, 5_000));

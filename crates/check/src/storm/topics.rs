@@ -66,9 +66,9 @@ pub(super) fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToStr
 
 fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     setup.topics.add(topic);
-    let copies = draw.small(1, 4).min(setup.brokers).min(3);
+    let replication_factor = draw.small(1, 4).min(setup.brokers).min(3);
     set(setup, topic, "partitions", &draw.small(1, 3));
-    set(setup, topic, "replication.factor", &copies);
+    set(setup, topic, "replication.factor", &replication_factor);
     set(setup, topic, "producers", &draw.small(1, 2));
     set(setup, topic, "acks", &draw.one_of(&["0", "1", "all", "all", "all"]));
     // The brokers' capacity was drawn for the storm's main topic, so the other topics must add little load.
@@ -76,7 +76,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "value.bytes", &10);
     set(setup, topic, "send.limit", &"");
     if draw.percent(60) {
-        set(setup, topic, "min.insync.replicas", &draw.small(1, copies));
+        set(setup, topic, "min.insync.replicas", &draw.small(1, replication_factor));
     }
     if draw.percent(15) {
         set(setup, topic, "unclean.leader.election.enable", &draw.percent(50));

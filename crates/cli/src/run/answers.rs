@@ -303,11 +303,14 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
         }),
         ..answer
     });
-    let copies = &outcome.blocked_by_copy;
+    let blocked_records = &outcome.blocked_by_copy;
     let about = "the copy of a failed record cannot be written, so its offset is not committed";
-    let blocked = Answer::if_any("blocked", copies.len() as u64, "partition", about).map(|answer| Answer {
-        each: first(copies, |copy| {
-            format!("{}@{} to {}  {}", copy.partition, copy.offset, copy.to, copy.error)
+    let blocked = Answer::if_any("blocked", blocked_records.len() as u64, "partition", about).map(|answer| Answer {
+        each: first(blocked_records, |record| {
+            format!(
+                "{}@{} to {}  {}",
+                record.partition, record.offset, record.to, record.error
+            )
         }),
         ..answer
     });

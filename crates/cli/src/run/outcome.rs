@@ -103,16 +103,16 @@ pub(super) struct BlockedByRetryWrite {
 
 impl BlockedByRetryWrite {
     fn all_in(group: Focus) -> Vec<Self> {
-        let copies = group.failed_retry_writes().into_iter().map(|(_, copy)| Self {
-            partition: group.names().partition(copy.partition),
-            offset: copy.offset,
-            to: group.topic_for(match copy.to {
+        let blocked = group.failed_retry_writes().into_iter().map(|(_, write)| Self {
+            partition: group.names().partition(write.partition),
+            offset: write.offset,
+            to: group.topic_for(match write.to {
                 Destination::Tier(tier) => Role::Retry(tier),
                 _ => Role::DeadLetter,
             }),
-            error: copy.error.name(),
+            error: write.error.name(),
         });
-        copies.collect()
+        blocked.collect()
     }
 }
 
@@ -268,15 +268,15 @@ impl Outcome {
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
             regions: world.in_both_regions().map(|(region, records)| {
-                let copy = world.ledger_of_copy(region).unwrap_or_default();
+                let remote_ledger = world.ledger_of_remote_topic(region).unwrap_or_default();
                 Regions {
                     written_in: region.name(),
                     processed_in_both: records.processed_twice,
-                    not_mirrored: records.not_copied,
-                    never_mirrored: records.never_copied,
-                    mirrored_lost: copy.outcomes.lost,
-                    aborted_mirrored: records.aborted_copied,
-                    mirrored_twice: copy.outcomes.stored_twice,
+                    not_mirrored: records.not_mirrored,
+                    never_mirrored: records.never_mirrored,
+                    mirrored_lost: remote_ledger.outcomes.lost,
+                    aborted_mirrored: records.aborted_mirrored,
+                    mirrored_twice: remote_ledger.outcomes.stored_twice,
                 }
             }),
             longest_unwritable: longest,

@@ -27,7 +27,7 @@ impl Cost {
     #[must_use]
     pub fn parts(&self) -> String {
         let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
-        let copies = if self.replicas == 1 {
+        let replica_noun = if self.replicas == 1 {
             "replica of a partition"
         } else {
             "replicas of partitions"
@@ -36,7 +36,10 @@ impl Cost {
             0 => String::new(),
             count => format!(", {} of them for retry topics and DLQs", grouped(count)),
         };
-        format!("{brokers}, {consumers} and {} {copies}{side}", grouped(self.replicas))
+        format!(
+            "{brokers}, {consumers} and {} {replica_noun}{side}",
+            grouped(self.replicas)
+        )
     }
 }
 
@@ -51,14 +54,14 @@ impl Design {
     #[must_use]
     pub fn cost(&self) -> Cost {
         let (setup, prices) = (&self.setup, self.challenge.prices);
-        let copies = |topic: usize| {
+        let replicas_of = |topic: usize| {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };
         let mut side_replicas = 0;
         let mut consumers = u64::from(setup.has_system(System::Connect));
         for (index, group) in setup.groups.iter().enumerate() {
             let roles = group.side_roles();
-            side_replicas += roles.len() as u64 * copies(setup.topics_of(index)[0]);
+            side_replicas += roles.len() as u64 * replicas_of(setup.topics_of(index)[0]);
             // The DLQ's consumer is not charged for: it represents a person who looks at the dead letters.
             let working = roles
                 .into_iter()
@@ -68,7 +71,7 @@ impl Design {
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }
         let brokers = u64::from(setup.brokers);
-        let replicas = (0..setup.topics.len()).map(copies).sum::<u64>() + side_replicas;
+        let replicas = (0..setup.topics.len()).map(replicas_of).sum::<u64>() + side_replicas;
         Cost {
             brokers,
             consumers,

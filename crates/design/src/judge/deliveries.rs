@@ -112,11 +112,11 @@ impl Deliveries {
                     self.broken = Some((subject, sequence));
                 }
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
-                    let has_no_copy = |group: &usize| {
+                    let has_no_dlq = |group: &usize| {
                         let stream = &world.setup().groups[*group].application.stream;
                         !stream.is_kafka_streams() || stream.dead_letter_topic.is_empty()
                     };
-                    let group = world.application_of(node).filter(has_no_copy);
+                    let group = world.application_of(node).filter(has_no_dlq);
                     self.discarded.extend(group.map(|group| (event.at, group)));
                 }
                 _ => {}

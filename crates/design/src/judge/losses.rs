@@ -19,7 +19,7 @@ use partitura_lesson::challenge::DatabaseNeed;
 pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
     (of_shape(way, arrivals))
         .or_else(|| of_service(*way.topics.first()?))
-        .or_else(|| way.topics.iter().find_map(|topic| of_copies(way, *topic)))
+        .or_else(|| way.topics.iter().find_map(|topic| of_replication(way, *topic)))
         .or_else(|| way.topics.iter().find_map(|topic| of_refusals(*topic)))
         .or_else(|| way.groups.iter().find_map(|group| of_failures(*group, end)))
         .or_else(|| way.groups.iter().find_map(|group| of_reading(way, *group, end)))
@@ -89,7 +89,7 @@ fn of_service(source: Focus) -> Option<Cause> {
 }
 
 /// Returns the cause if a broker failure has made the topic lose records or stop accepting writes.
-fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
+fn of_replication(way: &Way, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
     let (least, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));

@@ -173,11 +173,16 @@ impl Design {
     /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.
     fn weakest_topic(&self) -> usize {
         let strength = |index: &usize| {
-            let (copies, waits_for_all) = (
+            let (replication_factor, waits_for_all) = (
                 self.setup.topics[*index].replication_factor,
                 self.acks(*index) == Acks::All,
             );
-            (copies > 1, waits_for_all, self.min_replicas(*index).min(2), copies)
+            (
+                replication_factor > 1,
+                waits_for_all,
+                self.min_replicas(*index).min(2),
+                replication_factor,
+            )
         };
         let topics = self.on_all_ways(Self::topics_to).into_iter();
         topics.min_by_key(strength).unwrap_or_else(|| self.source())

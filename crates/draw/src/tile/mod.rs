@@ -22,7 +22,7 @@ pub struct TileId {
     /// The record's sequence number within its subject.
     pub sequence: u32,
     /// Distinguishes several tiles of the same record, such as its database row and its event.
-    pub copy: u16,
+    pub instance: u16,
 }
 
 /// The state of a record, as its tile shows it.

@@ -11,8 +11,15 @@ impl ReplicaAssignment {
     /// Returns the replicas of each partition. `None` if the assignment does not match the partition count or the
     /// replication factor, or names an unknown broker.
     #[must_use]
-    pub fn replicas(&self, partitions: u16, copies: u8, ids: &BrokerIds, brokers: u8) -> Option<Vec<Vec<BrokerId>>> {
-        let fits = self.0.len() == usize::from(partitions) && self.0.iter().all(|own| own.len() == usize::from(copies));
+    pub fn replicas(
+        &self,
+        partitions: u16,
+        replication_factor: u8,
+        ids: &BrokerIds,
+        brokers: u8,
+    ) -> Option<Vec<Vec<BrokerId>>> {
+        let fits = self.0.len() == usize::from(partitions)
+            && self.0.iter().all(|own| own.len() == usize::from(replication_factor));
         let places = |own: &Vec<u32>| own.iter().map(|id| ids.find(*id, brokers).ok()).collect();
         fits.then(|| self.0.iter().map(places).collect())?
     }

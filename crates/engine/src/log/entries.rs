@@ -95,11 +95,11 @@ mod tests {
     #[test]
     fn clones_share_full_chunks_until_these_change() {
         let entries = Log::sample(&[2; 3 * CHUNK]).entries;
-        let mut copy = entries.clone();
-        copy.truncate(1_100);
-        copy.replace_before(10, Vec::new());
-        assert!(Rc::ptr_eq(&entries.chunks[1], &copy.chunks[1]));
-        assert!(copy.from(0).map(|entry| entry.base_offset).eq((10..1_100).step_by(2)));
+        let mut clone = entries.clone();
+        clone.truncate(1_100);
+        clone.replace_before(10, Vec::new());
+        assert!(Rc::ptr_eq(&entries.chunks[1], &clone.chunks[1]));
+        assert!(clone.from(0).map(|entry| entry.base_offset).eq((10..1_100).step_by(2)));
         assert_eq!(entries.from(0).count(), 3 * CHUNK);
     }
 }

@@ -15,7 +15,7 @@ const UNITS: [&str; 2] = ["ms", "bytes"];
 impl LogConfig {
     /// Whether closed segments are copied to the remote store. Only then does `local.retention.*` apply.
     #[inline]
-    pub fn copies(&self) -> bool {
+    pub fn is_copy_enabled(&self) -> bool {
         self.is_tiered && !self.is_copy_disabled
     }
 
@@ -34,7 +34,7 @@ impl LogConfig {
     pub fn disk_limits(&self) -> [Option<u64>; 2] {
         let (total, local) = ([self.retention.0, self.retention_bytes.0], self.local_limits());
         [0, 1].map(|unit| match local[unit] {
-            limit if limit != AS_TOTAL && self.copies() => in_engine_units(limit, unit),
+            limit if limit != AS_TOTAL && self.is_copy_enabled() => in_engine_units(limit, unit),
             _ => total[unit],
         })
     }

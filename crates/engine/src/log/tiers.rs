@@ -51,10 +51,16 @@ impl Log {
     /// Returns the segment that contains `from` as a remote segment, ready for upload
     /// (`RLMCopyTask.candidateLogSegments`). `None` unless copying is on and the segment is closed, below the last
     /// stable offset and past its copy lag.
-    pub(crate) fn next_copy(&self, from: Offset, high_watermark: Offset, now: Timestamp) -> Option<RemoteSegment> {
+    pub(crate) fn next_remote_segment(
+        &self,
+        from: Offset,
+        high_watermark: Offset,
+        now: Timestamp,
+    ) -> Option<RemoteSegment> {
         let index = self.segment_of(self.start.max(from));
         let (segment, end) = (self.segments[index], self.segments.get(index + 1)?.base);
-        let is_due = self.config.copies() && end <= self.last_stable(high_watermark) && !self.delays_copy(index, now);
+        let is_due =
+            self.config.is_copy_enabled() && end <= self.last_stable(high_watermark) && !self.delays_copy(index, now);
         is_due.then(|| RemoteSegment {
             segment,
             end,

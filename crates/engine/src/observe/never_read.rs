@@ -144,10 +144,10 @@ impl Search<'_> {
         let reset_to = handled.reset_to(id);
         // In a remote topic, a translated offset skips everything that the group read in the other region, so gaps in
         // the offsets prove nothing.
-        let is_copy = role == Role::Main && focus.setup.systems.regions.is_copy(&focus.topic().name);
+        let is_remote_topic = role == Role::Main && focus.setup.systems.regions.is_remote_topic(&focus.topic().name);
         let by_offset = |offsets: Range<Offset>| NeverRead {
-            records: if is_copy { 0 } else { length(&offsets) },
-            skipped_by_reset: if is_copy {
+            records: if is_remote_topic { 0 } else { length(&offsets) },
+            skipped_by_reset: if is_remote_topic {
                 0
             } else {
                 length(&(offsets.start..offsets.end.min(reset_to)))

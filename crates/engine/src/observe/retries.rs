@@ -101,7 +101,7 @@ impl Focus<'_> {
                 Role::DeadLetter => {
                     view.dead = self
                         .waiting_for(role)
-                        .map(|(id, from, end)| self.copies(id, from, end))
+                        .map(|(id, from, end)| self.count_forwarded(id, from, end))
                         .sum();
                     let name = self.group().name_for(role);
                     for app in self.open_apps().filter(|app| **app.consumer().group() == *name) {
@@ -127,8 +127,8 @@ impl Focus<'_> {
     #[must_use]
     pub fn failed_retry_writes(&self) -> Vec<(NodeId, FailedRetryWrite)> {
         let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
-        let copies = numbered.flat_map(|(node, (app, _))| app.failed_retry_writes().map(move |copy| (node, copy)));
-        copies
+        let writes = numbered.flat_map(|(node, (app, _))| app.failed_retry_writes().map(move |write| (node, write)));
+        writes
             .filter(|(node, _)| self.application_of(*node) == Some(self.group))
             .collect()
     }
@@ -213,7 +213,7 @@ impl Focus<'_> {
 
     /// Counts the records between two offsets of a retry topic or the DLQ. Transaction markers and aborted records take
     /// up offsets, but do not count.
-    fn copies(&self, id: PartitionId, from: Offset, end: Offset) -> u64 {
+    fn count_forwarded(&self, id: PartitionId, from: Offset, end: Offset) -> u64 {
         let has_transactions = self.group().application.has_transactions();
         let Some(log) = self.leader_replica(id).filter(|_| has_transactions).map(Replica::log) else {
             return end.saturating_sub(from);
@@ -237,7 +237,7 @@ impl Focus<'_> {
         let partitions = self.partitions_for(role).count().max(1);
         let share = (RetriesView::LISTED / partitions).max(1);
         for (id, from, end) in self.waiting_for(role) {
-            view.waiting += self.copies(id, from, end);
+            view.waiting += self.count_forwarded(id, from, end);
             let most = RetriesView::LISTED.min(view.first.len() + share);
             let Some(replica) = self.leader_replica(id) else {
                 continue;

@@ -6,7 +6,6 @@
 mod action;
 mod address;
 mod broker_names;
-mod copies;
 pub mod decimal;
 mod group;
 mod list;
@@ -15,6 +14,7 @@ mod network;
 mod nodes;
 mod outputs;
 mod permissions;
+mod retry_records;
 mod setting;
 mod suggest;
 mod tool_fields;

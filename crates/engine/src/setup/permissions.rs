@@ -90,7 +90,7 @@ impl Setup {
         let is_left_to_others = |topic: usize| {
             let name = &self.topics[topic].name;
             let mut written = self.groups.iter().flat_map(|own| own.application.written_topics());
-            *name == systems.service_topic || systems.regions.is_copy(name) || written.any(|own| own == name)
+            *name == systems.service_topic || systems.regions.is_remote_topic(name) || written.any(|own| own == name)
         };
         let works = |system| match system {
             System::Service => systems.service_writes != ServiceWrites::Outbox,

@@ -105,13 +105,13 @@ impl Focus<'_> {
         let node = NodeId::from(leader);
         // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off cannot
         // replicate, so it does not count.
-        let copies = |broker: &&BrokerId| {
+        let is_replicating = |broker: &&BrokerId| {
             let follower = NodeId::from(**broker);
             let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
             **broker == leader || (self.processes.is_running(follower) && !is_cut)
         };
         let enough = self.acks() != Acks::All || {
-            let in_sync = isr.unwrap_or(&*state.isr).iter().filter(copies).count();
+            let in_sync = isr.unwrap_or(&*state.isr).iter().filter(is_replicating).count();
             in_sync >= self.effective_min_isr(id.topic, state)
         };
         Writable {

@@ -46,7 +46,7 @@ pub enum JourneyWhat {
     /// The record is stored at its destination.
     Stored,
     /// The retry record or dead letter could not be written.
-    CopyFailed(ErrorCode),
+    RetryWriteFailed(ErrorCode),
     /// The dead-letter consumer fetched the record, so that a person can inspect it.
     DeadLetter,
     /// The application skipped the record.
@@ -173,7 +173,12 @@ fn step_of(fact: &Fact) -> Option<((KeyId, u32), PartitionId, Offset, JourneyWha
             sequence,
             error,
             ..
-        } => ((subject, sequence), partition, offset, JourneyWhat::CopyFailed(error)),
+        } => (
+            (subject, sequence),
+            partition,
+            offset,
+            JourneyWhat::RetryWriteFailed(error),
+        ),
         Fact::DeadLetterTaken {
             partition,
             offset,

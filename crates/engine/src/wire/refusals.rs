@@ -5,15 +5,15 @@ use super::{AdminRefusal, MetadataImage};
 use crate::base::ErrorCode;
 use std::fmt::Display;
 
-/// Checks whether a topic can grow to `count` partitions. `copies_by_hand` has the number of replicas of each new
-/// partition in a manual assignment, and is `None` for automatic placement.
+/// Checks whether a topic can grow to `count` partitions. `manual_replica_counts` has the number of replicas of each
+/// new partition in a manual assignment, and is `None` for automatic placement.
 ///
 /// # Errors
 /// Kafka's error and message.
 pub fn check_new_partitions(
     topic: &str,
     count: i64,
-    copies_by_hand: Option<&[usize]>,
+    manual_replica_counts: Option<&[usize]>,
     image: &MetadataImage,
 ) -> Result<(), AdminRefusal> {
     let (id, state) = image.topic(topic).ok_or(ErrorCode::UnknownTopicOrPartition)?;
@@ -27,18 +27,20 @@ pub fn check_new_partitions(
         };
         return Err(AdminRefusal::new(ErrorCode::InvalidPartitions, message));
     }
-    let Some(lists) = copies_by_hand else { return Ok(()) };
-    let copies = image
+    let Some(lists) = manual_replica_counts else {
+        return Ok(());
+    };
+    let replication_factor = image
         .partitions_of(id)
         .next()
         .map_or(0, |(_, first)| first.replicas.len());
     let (wanted, given) = (count - before, lists.len() as i64);
     let message = if given != wanted {
         format!("Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified.")
-    } else if let Some(other) = lists.iter().find(|given| **given != copies) {
+    } else if let Some(other) = lists.iter().find(|given| **given != replication_factor) {
         format!(
             "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent \
-             with previous partitions, which have {copies} replica(s)."
+             with previous partitions, which have {replication_factor} replica(s)."
         )
     } else {
         return Ok(());
@@ -47,14 +49,15 @@ pub fn check_new_partitions(
 }
 
 impl AdminRefusal {
-    /// Creates the refusal, with Kafka's message, for an `error` from placing `copies` replicas of each new partition.
-    pub fn of_placement(error: ErrorCode, copies: i64, image: &MetadataImage) -> Self {
+    /// Creates the refusal, with Kafka's message, for an `error` from placing `replication_factor` replicas of each new
+    /// partition.
+    pub fn of_placement(error: ErrorCode, replication_factor: i64, image: &MetadataImage) -> Self {
         match error {
             ErrorCode::InvalidReplicationFactor => {
-                let why = too_few_brokers(copies, image.brokers.len());
+                let why = too_few_brokers(replication_factor, image.brokers.len());
                 Self::new(
                     error,
-                    format!("Unable to replicate the partition {copies} time(s): {why}"),
+                    format!("Unable to replicate the partition {replication_factor} time(s): {why}"),
                 )
             }
             ErrorCode::InvalidPartitions => {
@@ -118,9 +121,9 @@ pub fn check_thread_count(name: &str, wanted: &str, now: &str) -> Result<(), Adm
 }
 
 /// Returns the error message of `StripedReplicaPlacer` for a replication factor above the number of brokers.
-pub fn too_few_brokers(copies: i64, brokers: usize) -> String {
+pub fn too_few_brokers(replication_factor: i64, brokers: usize) -> String {
     format!(
-        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered \
+        "The target replication factor of {replication_factor} cannot be reached because only {brokers} broker(s) are registered \
          or some brokers have all their log directories cordoned."
     )
 }

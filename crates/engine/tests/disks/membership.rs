@@ -5,7 +5,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::sim::{ProcessState, World};
 
 /// The number of a topic's replicas on each broker.
-fn copies(world: &World, topic: &str) -> Vec<usize> {
+fn replica_counts(world: &World, topic: &str) -> Vec<usize> {
     let (topic, _) = world.metadata().topic(topic).unwrap();
     let on = |broker| {
         let partitions = world.metadata().partitions_of(topic);
@@ -23,7 +23,7 @@ fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
     ];
     let mut world = play("partitions=4", &actions, 19);
     assert_eq!(
-        (copies(&world, "orders"), copies(&world, "new")),
+        (replica_counts(&world, "orders"), replica_counts(&world, "new")),
         (vec![4, 4, 4, 0], vec![3; 4])
     );
     assert_eq!(
@@ -31,7 +31,7 @@ fn a_new_broker_gets_only_new_topics_until_a_reassignment() {
         (4, 1)
     );
     world.run_until(30 * SECOND);
-    assert_eq!(copies(&world, "orders"), [3; 4]);
+    assert_eq!(replica_counts(&world, "orders"), [3; 4]);
     assert_eq!(
         ["lost", "reassigning", "under_replicated"].map(|name| measure(&world, name)),
         [0; 3]
@@ -85,7 +85,7 @@ fn an_action_may_name_only_a_broker_that_is_there_or_is_added() {
         4,
     );
     assert_eq!(
-        (early.refused_requests(), copies(&early, "orders")),
+        (early.refused_requests(), replica_counts(&early, "orders")),
         (2, vec![1, 1, 1, 0])
     );
 }

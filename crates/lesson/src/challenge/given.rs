@@ -180,10 +180,10 @@ impl Challenge {
         }
         // A design with few brokers gets a lower replication factor for the internal topics, as an operator would set
         // it.
-        let (copies, groups) = (setup.brokers.min(3), &mut setup.broker.groups);
-        groups.offsets_topic_replication_factor = copies;
-        groups.transactions.replication_factor = copies;
-        groups.transactions.min_insync_replicas = copies.min(2);
+        let (replication_factor, groups) = (setup.brokers.min(3), &mut setup.broker.groups);
+        groups.offsets_topic_replication_factor = replication_factor;
+        groups.transactions.replication_factor = replication_factor;
+        groups.transactions.min_insync_replicas = replication_factor.min(2);
     }
 }
 

@@ -193,10 +193,10 @@ impl Draft {
     /// Unfinished texts then cannot make it invalid.
     pub(super) fn only_clip(&self, step: usize) -> Self {
         let mut draft = self.only_run();
-        let (original, copy) = (FieldPath::step(step), FieldPath::step(draft.push_step(0, "?", "?")));
+        let (original, clip_step) = (FieldPath::step(step), FieldPath::step(draft.push_step(0, "?", "?")));
         for name in ["at", "run", "topic", "group"] {
             if let Some(value) = self.item(&original.key(name)).and_then(Item::as_value) {
-                draft.set(&copy.key(name), value.clone());
+                draft.set(&clip_step.key(name), value.clone());
             }
         }
         draft

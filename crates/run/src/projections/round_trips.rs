@@ -23,7 +23,7 @@ pub struct RoundTrips {
     delays: Vec<([NodeSet; 2], Micros)>,
     /// The most recent acknowledged writes of each partition, oldest first.
     writes: ShortMap<u16, VecDeque<AcknowledgedWrite>>,
-    copied_us: ShortMap<(u16, BrokerId), Micros>,
+    replicated_us: ShortMap<(u16, BrokerId), Micros>,
 }
 
 impl RoundTrips {
@@ -45,8 +45,8 @@ impl RoundTrips {
     }
 
     /// Returns when `follower` last appended records to the partition, or `None` if it never has.
-    pub fn copied_us(&self, partition: u16, follower: BrokerId) -> Option<Micros> {
-        self.copied_us.get(&(partition, follower)).copied()
+    pub fn replicated_us(&self, partition: u16, follower: BrokerId) -> Option<Micros> {
+        self.replicated_us.get(&(partition, follower)).copied()
     }
 
     #[inline]
@@ -66,7 +66,7 @@ impl RoundTrips {
                 ..
             } if Some(partition.topic) == topic => {
                 if let NodeId::Broker(number) = event.node {
-                    self.copied_us.insert((partition.index, BrokerId(number)), event.at);
+                    self.replicated_us.insert((partition.index, BrokerId(number)), event.at);
                 }
             }
             Fact::BatchAcknowledged {

@@ -70,21 +70,21 @@ fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView
 /// Returns a symptom for each partition of the topic or its retry topics that is blocked because a retry record or dead
 /// letter cannot be written.
 fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
-    let copies = observed.world.failed_retry_writes().into_iter();
-    let symptoms = copies.map(|(node, copy)| {
-        let what = match copy.to {
+    let writes = observed.world.failed_retry_writes().into_iter();
+    let symptoms = writes.map(|(node, write)| {
+        let what = match write.to {
             Destination::DeadLetters => "a dead letter",
             _ => "a copy for a retry",
         };
-        let why = match copy.error {
+        let why = match write.error {
             ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge => "is too large",
             _ => "cannot be written",
         };
-        let is_of_topic = Some(copy.partition.topic) == observed.world.topic_id();
-        let index = is_of_topic.then_some(copy.partition.index);
+        let is_of_topic = Some(write.partition.topic) == observed.world.topic_id();
+        let index = is_of_topic.then_some(write.partition.index);
         let place = match index {
             Some(index) => format!("P{index}"),
-            None => observed.world.names().partition(copy.partition),
+            None => observed.world.names().partition(write.partition),
         };
         let records = unprocessed(observed, index.as_slice());
         let mut sentence = format!("{what} {why}, and blocks {place}");

@@ -213,9 +213,9 @@ impl<'r> Sheet<'r> {
     }
 
     /// Creates the tile of a record, with the letter and colour of its key. A highlighted or followed record gets a
-    /// frame and a name. `copy` tells apart several tiles of one record, such as its row and its event.
-    pub(crate) fn tile(&self, record: RecordId, copy: u16, rect: Rect) -> Tile {
-        let tile = Tile::new(tile_id(record, copy), self.shown.palette.record_mark(record), rect);
+    /// frame and a name. `instance` tells apart several tiles of one record, such as its row and its event.
+    pub(crate) fn tile(&self, record: RecordId, instance: u16, rect: Rect) -> Tile {
+        let tile = Tile::new(tile_id(record, instance), self.shown.palette.record_mark(record), rect);
         match self.named.iter().find(|(id, _)| *id == record) {
             Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
             None => tile.quiet_if(self.is_quiet(record.0)),

@@ -191,8 +191,8 @@ fn slow_disk(world: Focus) -> u64 {
     /// Approximate overhead of a record beside its value, in bytes.
     const AROUND: u64 = 40;
     let setup = world.setup();
-    let copies = u64::from(world.topic().replication_factor);
-    let all = u64::from(world.rate()) * (u64::from(world.topic().workload.value_bytes) + AROUND) * copies;
+    let replication_factor = u64::from(world.topic().replication_factor);
+    let all = u64::from(world.rate()) * (u64::from(world.topic().workload.value_bytes) + AROUND) * replication_factor;
     (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 

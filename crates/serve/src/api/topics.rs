@@ -111,22 +111,22 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call
 /// because a topic that was only validated does not exist.
 fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context) -> CreatableTopicResult {
     let (image, defaults) = (cx.world.metadata(), &cx.world.setup().broker);
-    let (partitions, copies) = match (
+    let (partitions, replication_factor) = match (
         wanted.assignments.first(),
         wanted.num_partitions,
         wanted.replication_factor,
     ) {
         (Some(first), ..) => (wanted.assignments.len() as i32, first.broker_ids.len() as i16),
-        (None, partitions, copies) => (
+        (None, partitions, replication_factor) => (
             if partitions == -1 {
                 defaults.num_partitions.into()
             } else {
                 partitions
             },
-            if copies == -1 {
+            if replication_factor == -1 {
                 defaults.default_replication_factor.into()
             } else {
-                copies
+                replication_factor
             },
         ),
     };
@@ -143,7 +143,7 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
     });
     result
         .with_num_partitions(partitions)
-        .with_replication_factor(copies)
+        .with_replication_factor(replication_factor)
         .with_configs(Some(configs.collect()))
 }
 

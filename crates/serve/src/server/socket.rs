@@ -90,12 +90,12 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
             },
         ))
         .await;
-    let why = match (with_copy(stream), &shared.tls) {
+    let why = match (with_hang_up_probe(stream), &shared.tls) {
         (Err(error), _) => Some(error.to_string()),
-        (Ok((stream, copy)), None) => talk(stream, copy, id, queue, &flow, &shared).await,
-        (Ok((stream, copy)), Some(tls)) => tokio::select! {
+        (Ok((stream, probe)), None) => talk(stream, probe, id, queue, &flow, &shared).await,
+        (Ok((stream, probe)), Some(tls)) => tokio::select! {
             shaken = tls.accept(stream) => match shaken {
-                Ok(stream) => talk(stream, copy, id, queue, &flow, &shared).await,
+                Ok(stream) => talk(stream, probe, id, queue, &flow, &shared).await,
                 Err(error) if error.kind() != io::ErrorKind::InvalidData => None,
                 Err(error) => Some(format!("this port speaks only TLS, and its handshake has failed: {error}")),
             },
@@ -107,14 +107,14 @@ pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoin
 
 /// Returns the stream with a second handle to its socket. That handle detects a hang-up while the stream is not being
 /// read, even under TLS.
-fn with_copy(stream: TcpStream) -> io::Result<(TcpStream, std::net::TcpStream)> {
+fn with_hang_up_probe(stream: TcpStream) -> io::Result<(TcpStream, std::net::TcpStream)> {
     let stream = stream.into_std()?;
     Ok((TcpStream::from_std(stream.try_clone()?)?, stream))
 }
 
 async fn talk(
     stream: impl AsyncRead + AsyncWrite,
-    copy: std::net::TcpStream,
+    probe: std::net::TcpStream,
     id: SocketId,
     queue: UnboundedReceiver<Bytes>,
     flow: &Flow,
@@ -122,7 +122,7 @@ async fn talk(
 ) -> Option<String> {
     let (reading, writing) = tokio::io::split(stream);
     tokio::select! {
-        why = read(BufReader::new(reading), &copy, id, flow, shared) => why,
+        why = read(BufReader::new(reading), &probe, id, flow, shared) => why,
         () = write(writing, queue, flow) => None,
     }
 }
@@ -130,7 +130,7 @@ async fn talk(
 /// Reads request frames until the connection ends. Returns a reason if the client announced an oversized request.
 async fn read(
     mut stream: impl AsyncRead + Unpin,
-    copy: &std::net::TcpStream,
+    probe: &std::net::TcpStream,
     id: SocketId,
     flow: &Flow,
     shared: &Shared,
@@ -145,7 +145,7 @@ async fn read(
             permit = flow.requests.acquire() => permit.ok()?.forget(),
             // No response can reach the client now. The cluster must learn that, so read the remaining requests without
             // waiting for permits.
-            () = hung_up(copy) => {}
+            () = hung_up(probe) => {}
         }
         let size = stream.read_u32().await.ok()? as usize;
         let most = if shared.is_short_of_memory.load(Ordering::Relaxed) {
@@ -169,8 +169,8 @@ async fn read(
 }
 
 /// Returns once the client has closed the connection, even if requests from before are not read yet.
-async fn hung_up(copy: &std::net::TcpStream) {
-    let Ok(stream) = copy.try_clone().and_then(TcpStream::from_std) else {
+async fn hung_up(probe: &std::net::TcpStream) {
+    let Ok(stream) = probe.try_clone().and_then(TcpStream::from_std) else {
         return std::future::pending().await;
     };
     while stream

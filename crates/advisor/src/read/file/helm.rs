@@ -210,14 +210,19 @@ fn read_bitnami(values: &Tree, root: &str, reading: &mut Reading) {
     }
     for topic in topics.items() {
         let partitions = topic.get("partitions").or(provisioning.get("numPartitions"));
-        let copies = topic.get("replicationFactor").or(provisioning.get("replicationFactor"));
+        let replication_factor = topic.get("replicationFactor").or(provisioning.get("replicationFactor"));
         let shared = match topic.get("replicationFactor").exists() {
             true => String::new(),
             false => format!("{root}provisioning."),
         };
-        let mut topic = DeclaredTopic::from_trees(&topic.get("name"), &partitions, &copies, &topic.get("config"));
+        let mut topic = DeclaredTopic::from_trees(
+            &topic.get("name"),
+            &partitions,
+            &replication_factor,
+            &topic.get("config"),
+        );
         // The chart's job always passes both counts, so the defaults of the brokers do not apply.
-        for count in [&mut topic.partitions, &mut topic.copies]
+        for count in [&mut topic.partitions, &mut topic.replication_factor]
             .into_iter()
             .filter(|count| count.value.is_empty())
         {
@@ -348,12 +353,12 @@ fn read_confluent(values: &Tree, root: &str, reading: &mut Reading) {
     server.set_all(&values.get("configurationOverrides").pairs(), notation, reading);
     server::declare(vec![server], reading);
     for topic in values.get("topics").items() {
-        let (name, partitions, copies) = (
+        let (name, partitions, replication_factor) = (
             topic.get("name"),
             topic.get("partitions"),
             topic.get("replicationFactor"),
         );
-        let mut declared = DeclaredTopic::from_trees(&name, &partitions, &copies, &Tree::default());
+        let mut declared = DeclaredTopic::from_trees(&name, &partitions, &replication_factor, &Tree::default());
         let settings = topic.get("config");
         declared.settings = settings
             .text()

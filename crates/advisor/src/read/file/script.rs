@@ -101,7 +101,7 @@ impl<'c> Options<'c> {
         let mut topic = DeclaredTopic {
             name: self.value("--topic"),
             partitions: self.value("--partitions"),
-            copies: self.value("--replication-factor"),
+            replication_factor: self.value("--replication-factor"),
             settings: Vec::new(),
         };
         self.alter(&mut topic);
@@ -113,7 +113,7 @@ impl<'c> Options<'c> {
                 false => Pair::new("", &parts.to_string(), self.line),
             };
             topic.partitions = count(assignment.value.split(',').count());
-            topic.copies = count(first.split(':').count());
+            topic.replication_factor = count(first.split(':').count());
         }
         topic
     }

@@ -96,11 +96,11 @@ fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
     };
     let settings = first(&["config", "configs"]);
     let partitions = first(&["partitions", "partitions_count", "partition_count"]);
-    let copies = first(&["replication_factor", "replication"]);
+    let replication_factor = first(&["replication_factor", "replication"]);
     let mut topic = DeclaredTopic::from_trees(
         &first(&["topic_name", "topic_id", "name"]),
         &partitions,
-        &copies,
+        &replication_factor,
         &settings,
     );
     if settings.is(EXPRESSION) {
@@ -111,7 +111,7 @@ fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
     }
     if kind == "confluent_kafka_topic" {
         // The resource has no key for the replication factor.
-        topic.copies = Pair::new("", "3", 0);
+        topic.replication_factor = Pair::new("", "3", 0);
         if !topic.settings.iter().any(|pair| pair.key == "min.insync.replicas") && !settings.is(EXPRESSION) {
             topic.settings.push(Pair::from_default("min.insync.replicas", "2"));
         }

@@ -13,17 +13,17 @@ const MAX_PARTITIONS: u32 = 200_000;
 pub(super) struct DeclaredTopic {
     pub name: Pair,
     pub partitions: Pair,
-    pub copies: Pair,
+    pub replication_factor: Pair,
     pub settings: Vec<Pair>,
 }
 
 impl DeclaredTopic {
-    pub(super) fn from_trees(name: &Tree, partitions: &Tree, copies: &Tree, settings: &Tree) -> Self {
+    pub(super) fn from_trees(name: &Tree, partitions: &Tree, replication_factor: &Tree, settings: &Tree) -> Self {
         let pair = |tree: &Tree| Pair::new("", tree.text(), tree.line);
         Self {
             name: pair(name),
             partitions: pair(partitions),
-            copies: pair(copies),
+            replication_factor: pair(replication_factor),
             settings: settings.pairs(),
         }
     }
@@ -55,7 +55,7 @@ impl DeclaredTopic {
             _ => reading.count(what, pair, most),
         };
         topic.partition_count = count("The number of partitions", &self.partitions, MAX_PARTITIONS);
-        topic.replication_factor = count("The replication factor", &self.copies, MAX_NODES);
+        topic.replication_factor = count("The replication factor", &self.replication_factor, MAX_NODES);
         for pair in &self.settings {
             let name = if syntax == Syntax::AivenTopic {
                 pair.key.replace('_', ".")
@@ -77,11 +77,12 @@ pub(super) fn read_list(list: &Pair, reading: &mut Reading) {
         .filter(|item| !item.is_empty())
     {
         let mut parts = item.split(':');
-        let [name, partitions, copies] = [(); 3].map(|()| Pair::new("", parts.next().unwrap_or_default(), list.line));
+        let [name, partitions, replication_factor] =
+            [(); 3].map(|()| Pair::new("", parts.next().unwrap_or_default(), list.line));
         DeclaredTopic {
             name,
             partitions,
-            copies,
+            replication_factor,
             settings: Vec::new(),
         }
         .add(Syntax::Output, reading);

@@ -259,14 +259,14 @@ fn a_large_result_is_played_smaller() {
 
 #[test]
 fn an_input_takes_only_numbers_in_its_range() {
-    let copies = SizingInput::ALL.iter().find(|input| input.name == "copies").unwrap();
+    let replication_factor = SizingInput::ALL.iter().find(|input| input.name == "copies").unwrap();
     assert_eq!(
-        ["3", " 12 ", "1e1"].map(|text| copies.parse(text)),
+        ["3", " 12 ", "1e1"].map(|text| replication_factor.parse(text)),
         [Ok(3.0), Ok(12.0), Ok(10.0)]
     );
     for text in ["", "2.5", "0", "13", "-1", "NaN", "inf", "three"] {
         assert_eq!(
-            copies.parse(text).unwrap_err(),
+            replication_factor.parse(text).unwrap_err(),
             "Enter a whole number from 1 to 12.",
             "{text}"
         );

@@ -164,12 +164,12 @@ pub(super) fn generate(call: &Call) -> Outcome {
     let mut random = JavaRandom::new(call.world().now().cast_signed());
     for topic in sorted(topics) {
         let Plan(before) = Plan::current(call, call.partitions(topic))?;
-        let copies = before.first().ok_or_else(|| not_found(topic))?.1.len();
-        let placed = place(&mut random, before.len() as u32, copies as u32, &brokers);
+        let replication_factor = before.first().ok_or_else(|| not_found(topic))?.1.len();
+        let placed = place(&mut random, before.len() as u32, replication_factor as u32, &brokers);
         let placed = placed.map_err(|_| {
             Thrown::api(
                 "InvalidReplicationFactor",
-                &too_few_brokers(copies as i64, brokers.len()),
+                &too_few_brokers(replication_factor as i64, brokers.len()),
             )
         })?;
         let ids = placed

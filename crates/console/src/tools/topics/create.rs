@@ -13,7 +13,7 @@ use partitura_format::joined;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;
-    let (partitions, copies) = (
+    let (partitions, replication_factor) = (
         call.options.number("partitions")?,
         call.options.number("replication-factor")?,
     );
@@ -24,7 +24,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
              collide. To avoid issues it is best to use either, but not both.",
         );
     }
-    if copies.is_some_and(|copies| !(1..=32_767).contains(&copies)) {
+    if replication_factor.is_some_and(|replication_factor| !(1..=32_767).contains(&replication_factor)) {
         return Err(Thrown::illegal("The replication factor must be between 1 and 32767 inclusive").into());
     }
     if partitions.is_some_and(|partitions| partitions < 1) {
@@ -53,22 +53,26 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         return Err(Thrown::api(exception, &refusal.message.unwrap_or_default()).into());
     }
     let mut fields = placed(call, &replicas)?;
-    for (field, number) in [(Setting::PARTITIONS, partitions), (Setting::REPLICATION_FACTOR, copies)] {
+    for (field, number) in [
+        (Setting::PARTITIONS, partitions),
+        (Setting::REPLICATION_FACTOR, replication_factor),
+    ] {
         number.into_iter().for_each(|number| fields.set(field, &number));
     }
     fields.0.extend(configs.0.clone());
-    let copies = copies.unwrap_or(call.world().setup().broker.default_replication_factor.into());
+    let replication_factor =
+        replication_factor.unwrap_or(call.world().setup().broker.default_replication_factor.into());
     call.try_admin(AdminCall::CreateTopic, &name, fields)?
-        .map_err(|error| refusal(call, error, copies))?;
+        .map_err(|error| refusal(call, error, replication_factor))?;
     call.out(&format!("Created topic {name}."));
     note_if_not_simulated(call, &format!("topics/{name}"), &configs);
-    let copies = replicas.first().map_or(copies, |first| first.len() as i64);
+    let replication_factor = replicas.first().map_or(replication_factor, |first| first.len() as i64);
     if configs
         .number(Setting::MIN_INSYNC_REPLICAS)
-        .is_some_and(|minimum| minimum as i64 > copies)
+        .is_some_and(|minimum| minimum as i64 > replication_factor)
     {
         call.note(&format!(
-            "min.insync.replicas is above the number of replicas. Kafka then waits for all {copies}."
+            "min.insync.replicas is above the number of replicas. Kafka then waits for all {replication_factor}."
         ));
     }
     match call.world().setup().find_topic(&name) {
@@ -89,16 +93,16 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
     let by_hand: Vec<usize> = new.iter().map(Vec::len).collect();
     check_new_partitions(topic, count, (!all.is_empty()).then_some(&by_hand), call.image())
         .map_err(Thrown::from_refusal)?;
-    let copies = call
+    let replication_factor = call
         .state(&call.partitions(topic)[0])
         .map_or(0, |(_, state)| state.replicas.len());
     let mut fields = placed(call, new)?;
     fields.set("partitions", &count);
     let added = call.try_admin(AdminCall::CreatePartitions, topic, fields)?;
-    Ok(added.map_err(|error| refusal(call, error, copies as i64))?)
+    Ok(added.map_err(|error| refusal(call, error, replication_factor as i64))?)
 }
 
-fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
+fn refusal(call: &Call, error: ErrorCode, replication_factor: i64) -> Thrown {
     Thrown::from_refusal(match error {
         // The other causes of this error were checked earlier.
         ErrorCode::InvalidReplicaAssignment => AdminRefusal::new(
@@ -106,7 +110,7 @@ fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
             "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled \
              shutdown.",
         ),
-        _ => AdminRefusal::of_placement(error, copies, call.image()),
+        _ => AdminRefusal::of_placement(error, replication_factor, call.image()),
     })
 }
 

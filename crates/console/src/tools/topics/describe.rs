@@ -36,20 +36,20 @@ pub(super) fn describe(call: &Call) -> Outcome {
             .iter()
             .filter_map(|partition| Some((partition.index, call.state(partition)?.1)));
         if filters.is_empty() && !(only_overrides && changed.is_empty()) {
-            let (id, count, copies) = (
+            let (id, count, factor) = (
                 uuid(topic),
                 partitions.len(),
-                states.clone().next().map_or(0, |(_, first)| copies(first)),
+                states.clone().next().map_or(0, |(_, first)| replication_factor(first)),
             );
             call.out(&format!(
-                "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {copies}\tConfigs: {changed}"
+                "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {factor}\tConfigs: {changed}"
             ));
         }
         for (index, state) in states.filter(|_| !only_overrides) {
             let leader = state.leader.filter(|leader| call.unfenced().contains(leader));
             dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_there((*leader).into())));
             let passes = |filter: &&str| match *filter {
-                "under-replicated-partitions" => state.isr.len() < copies(state),
+                "under-replicated-partitions" => state.isr.len() < replication_factor(state),
                 "under-min-isr-partitions" => leader.is_none() || state.isr.len() < minimum,
                 "at-min-isr-partitions" => state.isr.len() == minimum,
                 _ => leader.is_none(),
@@ -74,7 +74,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
 }
 
 /// Returns the replication factor, without the replicas that a reassignment is still adding.
-fn copies(state: &PartitionState) -> usize {
+fn replication_factor(state: &PartitionState) -> usize {
     state.replicas.len().saturating_sub(state.adding.len())
 }
 

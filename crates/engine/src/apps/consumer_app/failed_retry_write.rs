@@ -31,32 +31,32 @@ pub struct FailedRetryWrite {
 impl ConsumerApp {
     /// The records that block a partition of this consumer now. At most one for each partition.
     pub fn failed_retry_writes(&self) -> impl Iterator<Item = FailedRetryWrite> {
-        self.state.failed_retry_writes.iter().copied().filter(|copy| {
+        self.state.failed_retry_writes.iter().copied().filter(|write| {
             let mut owned = self.consumer.owned();
-            self.state.sending.has(copy.partition, copy.offset)
-                || owned.any(|owned| (owned.partition, owned.processed) == (copy.partition, copy.offset))
+            self.state.sending.has(write.partition, write.offset)
+                || owned.any(|owned| (owned.partition, owned.processed) == (write.partition, write.offset))
         })
     }
 
     /// Notes the failure, unless an earlier record blocks the partition.
-    pub(super) fn note_failed_retry_write(&mut self, copy: FailedRetryWrite) {
-        let is_before = |other: FailedRetryWrite| other.partition == copy.partition && other.offset < copy.offset;
+    pub(super) fn note_failed_retry_write(&mut self, write: FailedRetryWrite) {
+        let is_before = |other: FailedRetryWrite| other.partition == write.partition && other.offset < write.offset;
         if !self.failed_retry_writes().any(is_before) {
             let noted = &mut self.state.failed_retry_writes;
-            noted.retain(|other| other.partition != copy.partition);
-            noted.push(copy);
+            noted.retain(|other| other.partition != write.partition);
+            noted.push(write);
         }
     }
 
     /// Seeks back to a record whose retry write has failed, and pauses its partition briefly. Later records that are
     /// already done are processed again. A worker only retries its own record.
-    pub(super) fn stop_at(&mut self, copy: FailedRetryWrite, record: Record, ctx: &mut AppCtx) {
+    pub(super) fn stop_at(&mut self, write: FailedRetryWrite, record: Record, ctx: &mut AppCtx) {
         let until_us = ctx.now() + READ_AGAIN_US;
         if self.has_workers() {
             return self
                 .state
                 .workers
-                .end_copy((copy.partition, copy.offset), Some(until_us));
+                .end_retry_write((write.partition, write.offset), Some(until_us));
         }
         if let Some(key) = record.key.filter(|_| self.config.application.keep_order) {
             let id = (record.subject, record.sequence);
@@ -65,12 +65,18 @@ impl ConsumerApp {
                 Role::Main | Role::DeadLetter => ctx.downstream.keys.leave(key, id),
             }
         }
-        let slot = self.consumer.slot(copy.partition);
-        let Some(slot) = slot.filter(|slot| copy.offset < self.consumer.stored_offset(*slot)) else {
+        let slot = self.consumer.slot(write.partition);
+        let Some(slot) = slot.filter(|slot| write.offset < self.consumer.stored_offset(*slot)) else {
             return;
         };
         let is_in_hand = self.state.work.front().is_some_and(|run| run.slot == slot);
-        self.pause_at((slot, copy.partition), copy.offset, until_us, PauseWhy::CopyFailed, ctx);
+        self.pause_at(
+            (slot, write.partition),
+            write.offset,
+            until_us,
+            PauseWhy::CopyFailed,
+            ctx,
+        );
         if is_in_hand {
             // The timer and the attempt count belonged to a record that has just been dropped.
             self.state.timer += 1;

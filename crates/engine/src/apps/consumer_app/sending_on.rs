@@ -204,9 +204,9 @@ impl ConsumerApp {
         if done.relayed.to == Destination::Main {
             self.redriven(done.from, done.offset, ctx.now());
         }
-        self.state.workers.end_copy((done.from, done.offset), None);
+        self.state.workers.end_retry_write((done.from, done.offset), None);
         let failed = &mut self.state.failed_retry_writes;
-        failed.retain(|copy| (copy.partition, copy.offset) != (done.from, done.offset));
+        failed.retain(|write| (write.partition, write.offset) != (done.from, done.offset));
         ctx.downstream
             .handled
             .send_on(done.from, (done.leader_epoch, done.offset), &done.relayed.record);
@@ -244,14 +244,14 @@ impl ConsumerApp {
             self.state.sending.under_way.remove(index);
             return;
         }
-        let copy = FailedRetryWrite {
+        let write = FailedRetryWrite {
             partition: sent.from,
             offset: sent.offset,
             to,
             error,
         };
         if to != Destination::Main {
-            self.note_failed_retry_write(copy);
+            self.note_failed_retry_write(write);
         }
         if is_resent {
             self.state.sending.under_way[index].sent_us = ctx.now();
@@ -261,7 +261,7 @@ impl ConsumerApp {
         if to == Destination::Main {
             self.redrive_failed(sent.from, sent.offset);
         } else {
-            self.stop_at(copy, record, ctx);
+            self.stop_at(write, record, ctx);
         }
     }
 }

@@ -103,7 +103,7 @@ impl Workers {
 
     /// Ends a worker's wait for its retry record or dead letter. `again_at` is `None` if that was acknowledged; if it
     /// has failed for good, it is the time of the worker's next attempt.
-    pub(super) fn end_copy(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
+    pub(super) fn end_retry_write(&mut self, at: (PartitionId, Offset), again_at: Option<Micros>) {
         let is_it = |task: &&mut Task| task.state == TaskState::SendingOn && (task.run.partition, task.offset()) == at;
         if let Some(task) = self.tasks.iter_mut().find(is_it) {
             task.state = again_at.map_or(TaskState::Finished, TaskState::Working);

@@ -157,18 +157,18 @@ config! {
 impl RegionsConfig {
     /// Returns the name of this region's remote topic, which mirrors the other region's topic
     /// (`DefaultReplicationPolicy`).
-    pub fn copy(&self) -> String {
+    pub fn remote_topic(&self) -> String {
         format!("{}.{}", if self.is_west { "east" } else { "west" }, self.topic)
     }
 
     /// Whether `topic` is the mirrored topic or this region's remote topic.
     pub fn concerns(&self, topic: &str) -> bool {
-        !self.topic.is_empty() && (topic == self.topic || topic == self.copy())
+        !self.topic.is_empty() && (topic == self.topic || topic == self.remote_topic())
     }
 
     /// Whether `topic` is this region's remote topic, which MirrorMaker writes.
-    pub fn is_copy(&self, topic: &str) -> bool {
-        !self.topic.is_empty() && topic == self.copy()
+    pub fn is_remote_topic(&self, topic: &str) -> bool {
+        !self.topic.is_empty() && topic == self.remote_topic()
     }
 
     /// The name of this region.

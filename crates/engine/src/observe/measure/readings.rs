@@ -221,8 +221,8 @@ impl Readings<'_> {
     pub(super) fn followers_behind(&self) -> Option<u64> {
         let behind = self.leaders().flat_map(|leader| {
             let replicas = self.view().replicas.iter();
-            let copies = replicas.filter(move |replica| replica.partition == leader.partition);
-            copies.map(move |replica| leader.log_end.saturating_sub(replica.log_end))
+            let partition_replicas = replicas.filter(move |replica| replica.partition == leader.partition);
+            partition_replicas.map(move |replica| leader.log_end.saturating_sub(replica.log_end))
         });
         behind.max()
     }

@@ -362,15 +362,15 @@ measures! { |s|
 
     // Two regions.
     not_mirrored (Run) "records in east that are not in west yet, without aborted ones that MirrorMaker leaves out"
-        = s.world.mirrored_from(Region::East).map(|east| east.not_copied);
+        = s.world.mirrored_from(Region::East).map(|east| east.not_mirrored);
     not_mirrored_from_west (Run) "records in west that are not in east yet"
-        = s.world.mirrored_from(Region::West).map(|west| west.not_copied);
+        = s.world.mirrored_from(Region::West).map(|west| west.not_mirrored);
     never_mirrored (Run) "records that were deleted before MirrorMaker mirrored them, in both regions"
-        = s.mirrored(|from| from.never_copied);
+        = s.mirrored(|from| from.never_mirrored);
     mirrored_lost (Run) "records acknowledged to MirrorMaker that are missing in a remote topic of either region"
-        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.outcomes.lost)).into_iter().sum::<Option<u64>>();
+        = Region::ALL.map(|region| Some(s.world.ledger_of_remote_topic(region)?.outcomes.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
-        = s.mirrored(|from| from.aborted_copied);
+        = s.mirrored(|from| from.aborted_mirrored);
     processed_in_both (Run) "records that the group has processed in both regions"
         = s.mirrored(|from| from.processed_twice);
     processed_nowhere (Run) "records that it has processed in neither"

@@ -92,7 +92,7 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
-        if replica.log.config().copies() && breach != Breach::StartOffset {
+        if replica.log.config().is_copy_enabled() && breach != Breach::StartOffset {
             return self.free_copied_segments(partition, breach, ctx);
         }
         let now = ctx.now() + u64::from(ctx.has_bug(Bug::RetentionTooEarly)) * 1_000_000;

@@ -40,12 +40,12 @@ impl Broker {
             .log
             .copied_end(ctx.remote_store.segments(partition))
             .unwrap_or(0);
-        while let Some(copy) = replica.log.next_copy(from, replica.high_watermark, now) {
-            from = copy.end;
-            let Some([first, last]) = call_store(StoreCall::Write, partition, &copy, ctx) else {
+        while let Some(remote_segment) = replica.log.next_remote_segment(from, replica.high_watermark, now) {
+            from = remote_segment.end;
+            let Some([first, last]) = call_store(StoreCall::Write, partition, &remote_segment, ctx) else {
                 break;
             };
-            ctx.remote_store.add(partition, copy);
+            ctx.remote_store.add(partition, remote_segment);
             ctx.record(Fact::SegmentCopied { partition, first, last });
         }
         replica.log.note_copied(ctx.remote_store.segments(partition));

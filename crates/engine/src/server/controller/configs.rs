@@ -58,7 +58,7 @@ impl Controller {
         let was_tiered = log.is_tiered;
         for entry in entries {
             match &*entry.name {
-                MINIMUM => min_insync_replicas = copies(entry),
+                MINIMUM => min_insync_replicas = replica_count(entry),
                 "unclean.leader.election.enable" => unclean = entry.value.as_deref().map(|value| value == "true"),
                 name => log.set_text(name, entry.value.as_deref()),
             }
@@ -80,7 +80,7 @@ impl Controller {
 }
 
 /// Parses a config value as a replica count. Returns `None` if it is missing or not a positive number.
-fn copies(entry: &ConfigEntry) -> Option<u8> {
+fn replica_count(entry: &ConfigEntry) -> Option<u8> {
     let number: u64 = entry.value.as_deref()?.parse().ok().filter(|number| *number > 0)?;
     Some(u8::try_from(number).unwrap_or(u8::MAX))
 }

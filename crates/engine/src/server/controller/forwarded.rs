@@ -35,8 +35,8 @@ impl Controller {
             }
             ForwardedRequest::CreatePartitions { topic, count, replicas } => {
                 check_not_internal(topic)?;
-                let copies: Vec<usize> = replicas.iter().map(Vec::len).collect();
-                let by_hand = Some(&copies[..]).filter(|copies| !copies.is_empty());
+                let replica_counts: Vec<usize> = replicas.iter().map(Vec::len).collect();
+                let by_hand = Some(&replica_counts[..]).filter(|replica_counts| !replica_counts.is_empty());
                 check_new_partitions(topic, (*count).into(), by_hand, &self.image)?;
                 self.check_registered(replicas.iter().flatten())?;
                 let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);

@@ -120,11 +120,11 @@ impl Controller {
     fn assign(
         &mut self,
         partitions: u16,
-        copies: usize,
+        replication_factor: usize,
         by_hand: &[Vec<BrokerId>],
     ) -> Result<Vec<Vec<u32>>, ErrorCode> {
         if by_hand.is_empty() {
-            let placed = self.place_replicas(partitions.into(), copies);
+            let placed = self.place_replicas(partitions.into(), replication_factor);
             return placed.map_err(|_| ErrorCode::InvalidReplicationFactor);
         }
         let can_lead = |list: &[BrokerId]| list.iter().any(|broker| self.is_active_broker(*broker));

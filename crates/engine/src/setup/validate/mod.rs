@@ -83,7 +83,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
     const CHECKS: &[(Scope, Check)] = &[
         (Scope::Topic, libraries::producer),
         (Scope::Group, libraries::consumer),
-        (Scope::Topic, copies),
+        (Scope::Topic, replication_factor),
         (Scope::Run, |setup, _| racks(setup)),
         (Scope::Run, |setup, _| zones::replica_selector(setup)),
         (Scope::Group, zones::client_rack),
@@ -149,11 +149,11 @@ fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     wrong.collect()
 }
 
-fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
-    let (copies, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
-    if copies > brokers {
+fn replication_factor(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let (replicas, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
+    if replicas > brokers {
         let message = format!(
-            "replication.factor is {copies}, but there {}: each replica needs its own",
+            "replication.factor is {replicas}, but there {}: each replica needs its own",
             if brokers == 1 {
                 "is only 1 broker".to_owned()
             } else {

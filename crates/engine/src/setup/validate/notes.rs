@@ -50,7 +50,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
 /// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,
 /// `Partition.effectiveMinIsr`).
 fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
-    let copies = topic.replication_factor;
+    let replicas = topic.replication_factor;
     let commands = setup.commands_for(setup.find_topic(&topic.name)?);
     let commanded = commands.filter_map(|(_, command)| match command {
         Command::MinInsyncReplicas(minimum) => Some(*minimum),
@@ -63,11 +63,11 @@ fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
     } else {
         String::new()
     };
-    highest.filter(|minimum| *minimum > copies).map(|minimum| {
+    highest.filter(|minimum| *minimum > replicas).map(|minimum| {
         format!(
-            "min.insync.replicas is {minimum}, but a partition{of} has {copies} {}: it acts as {copies}, here and in \
+            "min.insync.replicas is {minimum}, but a partition{of} has {replicas} {}: it acts as {replicas}, here and in \
              Kafka",
-            if copies == 1 { "replica" } else { "replicas" }
+            if replicas == 1 { "replica" } else { "replicas" }
         )
     })
 }
@@ -75,11 +75,11 @@ fn minimum_above_replicas(setup: &Setup, topic: &TopicSetup) -> Option<String> {
 /// Warns if `__consumer_offsets` needs more brokers than there are. This is a common mistake in a first Kafka cluster:
 /// records can be written, but no group can read them.
 fn offsets_without_brokers(setup: &Setup) -> Option<String> {
-    let (copies, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
+    let (replicas, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
     let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
-    (has_groups && copies > brokers).then(|| {
+    (has_groups && replicas > brokers).then(|| {
         format!(
-            "No group will read anything: __consumer_offsets needs {copies} brokers, and there {}. Set \
+            "No group will read anything: __consumer_offsets needs {replicas} brokers, and there {}. Set \
              offsets.topic.replication.factor to {brokers}",
             if brokers == 1 {
                 "is 1".to_owned()

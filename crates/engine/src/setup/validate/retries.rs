@@ -11,15 +11,15 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         let message = format!("retry.delays.ms has {waits} waits, but there can be at most {most} retry topics");
         return problem(["retry.delays.ms", "failure.policy"], message);
     }
-    let copies = &application.copies;
-    let has_producer = !copies.producer.0.is_empty();
+    let retry_records = &application.copies;
+    let has_producer = !retry_records.producer.0.is_empty();
     let unused = if has_producer && !application.sends_on() {
         Some(("retry.producer", "retry topics or dead letters"))
     } else if application.commits_before_ack && !application.sends_on() {
         Some(("retry.commit", "retry topics or dead letters"))
-    } else if copies.retry_limit.0.is_some() && application.tiers() == 0 {
+    } else if retry_records.retry_limit.0.is_some() && application.tiers() == 0 {
         Some(("retry.max.message.bytes", "retry topics"))
-    } else if copies.dead_letter_limit.0.is_some() && !application.has_dead_letters() {
+    } else if retry_records.dead_letter_limit.0.is_some() && !application.has_dead_letters() {
         Some(("dead.letter.max.message.bytes", "dead letters"))
     } else {
         None

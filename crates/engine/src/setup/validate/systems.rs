@@ -65,21 +65,23 @@ fn makes_subjects(setup: &Setup, group: usize) -> bool {
 }
 
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
-    let (name, copy) = (&setup.systems.regions.topic, setup.systems.regions.copy());
-    let message = match (setup.find_topic(name), setup.find_topic(&copy)) {
+    let (name, remote_topic) = (&setup.systems.regions.topic, setup.systems.regions.remote_topic());
+    let message = match (setup.find_topic(name), setup.find_topic(&remote_topic)) {
         _ if name.is_empty() => return Ok(()),
         (None, _) => format!("mirror.topic is {name}, but there is no such topic"),
         (_, None) => {
-            format!("mirror.topic needs a topic {copy} for the records of the other region: add it to more.topics")
+            format!(
+                "mirror.topic needs a topic {remote_topic} for the records of the other region: add it to more.topics"
+            )
         }
         _ if setup.find_topic(&format!("east.{name}")).is_some() => {
             format!("east.{name} is the name of the remote topic in west, so no topic here may have it")
         }
         (Some(topic), Some(other)) if setup.topics[topic].partitions != setup.topics[other].partitions => {
-            format!("{copy} needs as many partitions as {name}")
+            format!("{remote_topic} needs as many partitions as {name}")
         }
-        (_, Some(other)) if setup.has_own_records(other) || is_output(setup, &copy) => {
-            format!("only MirrorMaker may write to {copy}: set its rate to 0")
+        (_, Some(other)) if setup.has_own_records(other) || is_output(setup, &remote_topic) => {
+            format!("only MirrorMaker may write to {remote_topic}: set its rate to 0")
         }
         (Some(topic), Some(other)) => match setup.groups_of(topic).next() {
             // Only the region east can add subjects to the dictionary.
@@ -88,7 +90,7 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
                  no other writer and no merge"
             ),
             Some(group) if setup.topics_of(group).contains(&other) => return Ok(()),
-            _ => format!("the first group of {name} must read {copy}, too: add it to group.topics"),
+            _ => format!("the first group of {name} must read {remote_topic}, too: add it to group.topics"),
         },
     };
     problem(["mirror.topic", "more.topics", "group.topics"], message)

@@ -37,12 +37,12 @@ pub struct Mirrored {
     pub written: u64,
     /// The number of records in the region's topic that are not mirrored yet. Aborted ones do not count if MirrorMaker
     /// skips them.
-    pub not_copied: u64,
+    pub not_mirrored: u64,
     /// Number of source records that retention or DeleteRecords removed before MirrorMaker mirrored them. Aborted
     /// records do not count.
-    pub never_copied: u64,
+    pub never_mirrored: u64,
     /// The number of the region's aborted records that were mirrored, and are ordinary records in the other region.
-    pub aborted_copied: u64,
+    pub aborted_mirrored: u64,
     /// The number of records that the group has processed in both regions.
     pub processed_twice: u64,
 }
@@ -73,7 +73,7 @@ impl World {
         let (own, regions) = (self.mirrored()?, &self.setup.systems.regions);
         Some(MirrorStart {
             partitions: own.topic().partitions,
-            replication_factor: self.mirror_copy()?.topic().replication_factor,
+            replication_factor: self.remote_topic()?.topic().replication_factor,
             group: own.group().name().into(),
             knows_group: if regions.is_west {
                 regions.has_group_in_east
@@ -122,8 +122,8 @@ impl World {
     /// The remote topic that mirrors the other region's topic, with the group whose offsets are translated. `None` if
     /// there is no such topic.
     #[must_use]
-    pub fn mirror_copy(&self) -> Option<Focus<'_>> {
-        let topic = self.setup.find_topic(&self.setup.systems.regions.copy())?;
+    pub fn remote_topic(&self) -> Option<Focus<'_>> {
+        let topic = self.setup.find_topic(&self.setup.systems.regions.remote_topic())?;
         Some(self.on(topic, self.mirrored()?.group))
     }
 
@@ -250,11 +250,14 @@ impl World {
     #[must_use]
     pub fn mirrored_from(&self, region: Region) -> Option<Mirrored> {
         let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
-        let copy = target.mirror_copy()?.topic_id();
-        let in_copy = target.mirror().zip(copy).and_then(|(mirror, id)| mirror.written_to(id));
-        let is_copied = |record: &Record| in_copy.is_some_and(|all| all.has(record.subject, record.sequence));
+        let remote_topic = target.remote_topic()?.topic_id();
+        let in_remote_topic = target
+            .mirror()
+            .zip(remote_topic)
+            .and_then(|(mirror, id)| mirror.written_to(id));
+        let is_mirrored = |record: &Record| in_remote_topic.is_some_and(|all| all.has(record.subject, record.sequence));
         let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
-        let (mut not_copied, mut aborted_copied) = (0, 0);
+        let (mut not_mirrored, mut aborted_mirrored) = (0, 0);
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
         let (deleted, mut still_there) = (&source.writes().identities.deleted, RecordSet::default());
         for log in source.longest_logs().map(Replica::log) {
@@ -262,18 +265,18 @@ impl World {
                 let records = &entry.batch.records()[entry.place_of(log.start())..];
                 // MirrorMaker mirrors in order, so if the first and last record of a batch are mirrored, all between
                 // them are.
-                let missing = if records.first().into_iter().chain(records.last()).all(is_copied) {
+                let missing = if records.first().into_iter().chain(records.last()).all(is_mirrored) {
                     0
                 } else {
-                    let missing = || records.iter().filter(|record| !is_copied(record));
+                    let missing = || records.iter().filter(|record| !is_mirrored(record));
                     for record in missing().filter(|record| deleted.contains(record.subject, record.sequence)) {
                         still_there.insert(record.subject, record.sequence);
                     }
                     missing().count()
                 };
                 let is_aborted = log.is_aborted(entry);
-                not_copied += if is_aborted && skips_aborted { 0 } else { missing as u64 };
-                aborted_copied += if is_aborted {
+                not_mirrored += if is_aborted && skips_aborted { 0 } else { missing as u64 };
+                aborted_mirrored += if is_aborted {
                     (records.len() - missing) as u64
                 } else {
                     0
@@ -281,14 +284,14 @@ impl World {
             }
         }
         let written = source.longest_logs().map(|replica| replica.log().end()).sum();
-        let sinks = [source.applied(), target.mirror_copy()?.applied()];
+        let sinks = [source.applied(), target.remote_topic()?.applied()];
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
         Some(Mirrored {
             written,
-            not_copied,
-            never_copied: in_copy.map_or_else(|| deleted.count(), |all| all.lacking(deleted).count())
+            not_mirrored,
+            never_mirrored: in_remote_topic.map_or_else(|| deleted.count(), |all| all.lacking(deleted).count())
                 - still_there.count(),
-            aborted_copied,
+            aborted_mirrored,
             processed_twice: twice,
         })
     }
@@ -296,8 +299,8 @@ impl World {
     /// The ledger (lost and duplicated records) of the remote topic that mirrors the topic of `region`. `None` in a run
     /// with one region.
     #[must_use]
-    pub fn ledger_of_copy(&self, region: Region) -> Option<LedgerMetrics> {
-        Some(self.region(region.other())?.mirror_copy()?.ledger())
+    pub fn ledger_of_remote_topic(&self, region: Region) -> Option<LedgerMetrics> {
+        Some(self.region(region.other())?.remote_topic()?.ledger())
     }
 
     /// Counts the records in one region's topic that the group has processed in neither region. Scans the whole topic.
@@ -305,7 +308,7 @@ impl World {
     #[must_use]
     pub fn unprocessed_from(&self, region: Region) -> Option<u64> {
         let source = self.region(region)?.mirrored()?;
-        let sinks = [source.applied(), self.region(region.other())?.mirror_copy()?.applied()];
+        let sinks = [source.applied(), self.region(region.other())?.remote_topic()?.applied()];
         let entries = source.longest_logs().flat_map(|replica| replica.log().entries_from(0));
         let records = entries.flat_map(LogEntry::records);
         let is_new = |subject, sequence| !sinks.iter().flatten().any(|sink| sink.has(subject, sequence));
@@ -323,8 +326,8 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn in_west(self) -> Option<Self> {
         let west = self.world().operations.regions.west.as_deref()?;
-        let (own, copy) = (west.mirrored()?, west.mirror_copy()?);
-        let mut pairs = [(own, copy), (copy, own)].into_iter();
+        let (own, remote_topic) = (west.mirrored()?, west.remote_topic()?);
+        let mut pairs = [(own, remote_topic), (remote_topic, own)].into_iter();
         pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
     }
 
@@ -332,8 +335,14 @@ impl<'w> Focus<'w> {
     /// region, unless producers write to the remote topic itself.
     #[must_use]
     pub fn origin(self) -> Self {
-        let is_copy = self.setup.systems.regions.is_copy(&self.topic().name) && self.writes().sent == 0;
-        let west = self.world().operations.regions.west.as_deref().filter(|_| is_copy);
+        let is_remote_topic = self.setup.systems.regions.is_remote_topic(&self.topic().name) && self.writes().sent == 0;
+        let west = self
+            .world()
+            .operations
+            .regions
+            .west
+            .as_deref()
+            .filter(|_| is_remote_topic);
         west.and_then(World::mirrored).unwrap_or(self)
     }
 
@@ -342,7 +351,7 @@ impl<'w> Focus<'w> {
     #[must_use]
     pub fn in_both_regions(self) -> Option<(Region, Mirrored)> {
         let (regions, name) = (&self.setup.systems.regions, &self.topic().name);
-        let region = if regions.is_copy(name) {
+        let region = if regions.is_remote_topic(name) {
             Region::West
         } else {
             Region::East
@@ -356,20 +365,25 @@ impl<'w> Focus<'w> {
 fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();
-    let copy_in_east = regions.copy();
+    let remote_topic_in_east = regions.remote_topic();
     let (own, producers_start_us) = (&east.groups[group], east.topics[topic].producers_start_us);
     regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
     regions.is_west = true;
     for own in west.topics.iter_mut() {
         (own.workload.rate, own.workload.listed, own.share_groups) = Default::default();
-        if own.name == copy_in_east {
-            own.name = regions.copy();
+        if own.name == remote_topic_in_east {
+            own.name = regions.remote_topic();
         }
     }
     for own in west.groups.iter_mut() {
         own.consumers = 0;
-        for name in own.consumer.topics.iter_mut().filter(|name| ***name == *copy_in_east) {
-            *name = regions.copy().into();
+        for name in own
+            .consumer
+            .topics
+            .iter_mut()
+            .filter(|name| ***name == *remote_topic_in_east)
+        {
+            *name = regions.remote_topic().into();
         }
     }
     west.topics[topic].workload.rate = Rate {

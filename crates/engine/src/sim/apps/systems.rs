@@ -112,7 +112,7 @@ impl World {
                 SystemNode::Registry(Box::new(Registry::new(client, config.compatibility, keys)))
             }
             System::Mirror if let Some(start) = self.mirror_start() => {
-                let client = client(&config.regions.copy(), &patient);
+                let client = client(&config.regions.remote_topic(), &patient);
                 SystemNode::Mirror(Box::new(Mirror::new(client, config, start)))
             }
             System::Database => SystemNode::Database(Database::default()),

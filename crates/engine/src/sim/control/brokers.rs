@@ -127,12 +127,14 @@ impl World {
             .iter()
             .filter(|(_, topic)| only.is_none_or(|name| *topic.name == *name))
         {
-            let copies: Vec<usize> = image
+            let replica_counts: Vec<usize> = image
                 .partitions_of(*id)
                 .map(|(_, state)| state.replicas.len())
                 .collect();
-            let first = copies.first().map_or(1, |copies| *copies as u32);
-            let placed = place(&mut random, copies.len() as u32, first, &brokers);
+            let first = replica_counts
+                .first()
+                .map_or(1, |replica_counts| *replica_counts as u32);
+            let placed = place(&mut random, replica_counts.len() as u32, first, &brokers);
             let placed = placed.map_err(|_| ErrorCode::InvalidReplicationFactor)?;
             moves.extend((0..).zip(placed).map(|(partition, replicas)| AdminRequest::Reassign {
                 topic: topic.name.clone(),

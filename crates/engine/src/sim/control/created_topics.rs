@@ -70,12 +70,14 @@ impl World {
             0 => fields.number("partitions").unwrap_or(defaults.num_partitions.into()),
             listed => listed as u64,
         };
-        let copies = replicas.first().map(|first| first.len() as u64);
-        let copies = copies.or(fields.number("replication.factor"));
+        let replication_factor = replicas.first().map(|first| first.len() as u64);
+        let replication_factor = replication_factor.or(fields.number("replication.factor"));
         Ok(AdminRequest::CreateTopic(Box::new(NewTopic {
             name: name.into(),
             partitions: self.with_spare_capacity(0, partitions)?,
-            replication_factor: copies.map_or(defaults.default_replication_factor, |copies| copies.min(255) as u8),
+            replication_factor: replication_factor.map_or(defaults.default_replication_factor, |replication_factor| {
+                replication_factor.min(255) as u8
+            }),
             replicas,
             ..NewTopic::default()
         })))

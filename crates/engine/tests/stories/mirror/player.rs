@@ -62,9 +62,9 @@ impl<'a> Player<'a> {
             }
         }
         let partitions = setup.topics[0].partitions;
-        let copy = setup.topics.add("west.orders");
-        (copy.partitions, copy.replication_factor, copy.producers) = (partitions, 1, 1);
-        (copy.workload.rate, copy.producer) = Default::default();
+        let remote = setup.topics.add("west.orders");
+        (remote.partitions, remote.replication_factor, remote.producers) = (partitions, 1, 1);
+        (remote.workload.rate, remote.producer) = Default::default();
         let mut player = Self {
             story,
             group,
@@ -217,7 +217,7 @@ impl<'a> Player<'a> {
             if at >= self.samples.len() as u64 * SAMPLE_US {
                 let offsets = self.committed(East, SOURCE).zip(self.committed(West, COPY));
                 self.samples
-                    .push((at, offsets.map(|(source, copy)| source.saturating_sub(copy))));
+                    .push((at, offsets.map(|(source, remote)| source.saturating_sub(remote))));
             }
         }
     }

@@ -35,11 +35,11 @@ impl Settings {
 
     pub(crate) fn of_cluster(brokers: u8, given: &Value) -> Result<Setup, Needs> {
         let mut setup = Setup::new(1, UNUSED);
-        let (copies, groups) = (brokers.min(3), &mut setup.broker.groups);
+        let (replication_factor, groups) = (brokers.min(3), &mut setup.broker.groups);
         (
             groups.offsets_topic_replication_factor,
             groups.transactions.replication_factor,
-        ) = (copies, copies);
+        ) = (replication_factor, replication_factor);
         // As in the `server.properties` that comes with Kafka.
         groups.initial_rebalance_delay_us = 0;
         (setup.brokers, setup.groups[0].consumers) = (brokers, 0);

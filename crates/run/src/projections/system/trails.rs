@@ -133,8 +133,8 @@ impl Trails {
 /// Whether the hop is the first one of a record that is meant for the topic.
 fn begins(hop: Hop, topic: &str, world: &World) -> bool {
     let setup = world.setup();
-    let is_derived =
-        setup.groups.iter().any(|group| group.application.has_output_to(topic)) || setup.systems.regions.is_copy(topic);
+    let is_derived = setup.groups.iter().any(|group| group.application.has_output_to(topic))
+        || setup.systems.regions.is_remote_topic(topic);
     match hop {
         Hop::Reached(System::Service) => is_derived || setup.systems.service_topic == topic,
         Hop::Sent(Party::Producers, partition) => {

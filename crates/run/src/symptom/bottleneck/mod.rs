@@ -52,15 +52,15 @@ impl Bottleneck {
 
 /// Returns a finding if a broker with a replica of the topic is at its limit, and records are waiting for it.
 fn of_brokers(view: &ClusterView) -> Option<Finding> {
-    let has_copy = |id| view.partitions.iter().any(|row| row.replicas.contains(&id));
-    let brokers = view.brokers.iter().filter(|broker| has_copy(broker.id));
+    let has_replica = |id| view.partitions.iter().any(|row| row.replicas.contains(&id));
+    let brokers = view.brokers.iter().filter(|broker| has_replica(broker.id));
     let broker = brokers.max_by_key(|broker| broker.heat_permille)?;
     let heat = broker.heat_permille.filter(|heat| *heat >= BROKER_LIMIT_PERMILLE)?;
     let leaders = view.replicas.iter().filter(|replica| replica.is_leader);
-    let uncopied: u64 = leaders.map(|log| log.log_end.saturating_sub(log.high_watermark)).sum();
+    let unreplicated: u64 = leaders.map(|log| log.log_end.saturating_sub(log.high_watermark)).sum();
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
-    let waiting = uncopied.max(unsent);
+    let waiting = unreplicated.max(unsent);
     (waiting >= MIN_RECORDS.max(arriving / 2)).then(|| {
         let id = view.broker_ids.of(broker.id);
         let sentence = match heat {

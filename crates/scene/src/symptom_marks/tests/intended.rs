@@ -43,8 +43,10 @@ fn red(playback: &Playback) -> Vec<String> {
     let views = VIEWS.iter().filter(|(_, look)| look(&moment) == Some(Severity::Fault));
     red.extend(views.map(|(name, _)| format!("view {name}")));
     let log = moment.log();
-    let copies = log.topics.iter().flat_map(|topic| &topic.copies);
-    let counts = copies.flat_map(|copy| &copy.readers).flat_map(|reader| &reader.counts);
+    let replicas = log.topics.iter().flat_map(|topic| &topic.replicas);
+    let counts = replicas
+        .flat_map(|replica| &replica.readers)
+        .flat_map(|reader| &reader.counts);
     let faults = counts.filter(|count| count.fault.is_some());
     red.extend(faults.map(|count| format!("reader: {}", count.words)));
     red

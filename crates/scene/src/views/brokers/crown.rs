@@ -24,23 +24,23 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 /// leader.
 fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>> {
     let (view, partition) = (cluster.view, row.partition);
-    let copy = |id: BrokerId| {
+    let candidate = |id: BrokerId| {
         let replica = view
             .replicas
             .iter()
-            .find(|copy| (copy.partition, copy.broker) == (partition.index, id))?;
+            .find(|candidate| (candidate.partition, candidate.broker) == (partition.index, id))?;
         let role = Role::of(replica, partition, &view.brokers[cluster.column(id)?], view);
         Some((Face::new(cluster.cell(row, id)?).crown, role))
     };
     let change = sheet.run.projections().leader_change(partition.index);
     let wearer = partition.leader.or(change.map(|change| change.from))?;
-    let ((place, width), role) = copy(wearer)?;
+    let ((place, width), role) = candidate(wearer)?;
     let centre = Point::new(sheet.ease(("crown", partition.index), "x", place.x), place.y);
     sheet.keep_clear(around(place, width, width));
     let mut shapes = Vec::new();
     let is_told = |from: BrokerId, at_us| sheet.now < at_us + TRAIL_US || !partition.isr.contains(&from);
     let change = change.filter(|change| change.from != wearer && is_told(change.from, change.at_us));
-    if let Some(((origin, _), role)) = change.and_then(|change| copy(change.from)) {
+    if let Some(((origin, _), role)) = change.and_then(|change| candidate(change.from)) {
         let side = (place.x - origin.x).signum();
         let beside = |crown: Point, side: f64| Point::new(crown.x + side * width * 0.55, crown.y - width * 0.55);
         let course = Course::Arc(

@@ -11,7 +11,7 @@ use partitura_engine::observe::RecordView;
 const SHOWN_US: f64 = 4_000_000.0;
 const TRAVEL_US: f64 = 1_100_000.0;
 /// The number that tells the duplicate's tile from the record's tiles in the replicas.
-const COPY: u16 = u16::MAX;
+const TILE_INSTANCE: u16 = u16::MAX;
 
 /// Draws the duplicate of `record` if the leader has just dropped one. `twin` is the bounds of the original's tile, and
 /// `room` the free height below it.
@@ -32,7 +32,7 @@ pub(super) fn draw(
     }
     let place = Rect::new(twin.x, twin.bottom() + gap, twin.w, height);
     let origin = Point::new(cluster.grid.producers.centre().x, place.centre().y);
-    let tile = sheet.tile((record.subject, record.sequence), COPY, place);
+    let tile = sheet.tile((record.subject, record.sequence), TILE_INSTANCE, place);
     let tile = tile.without_name().along([origin]);
     if age_us < TRAVEL_US {
         return sheet.record(tile);

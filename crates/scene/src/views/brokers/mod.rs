@@ -63,12 +63,12 @@ impl Cluster<'_> {
 
     /// Returns the highest log end offset among the replicas of a partition.
     fn longest_end(&self, partition: &PartitionView) -> u64 {
-        let copies = self
+        let replicas = self
             .view
             .replicas
             .iter()
-            .filter(|copy| copy.partition == partition.index);
-        copies.map(|copy| copy.log_end).max().unwrap_or(0)
+            .filter(|replica| replica.partition == partition.index);
+        replicas.map(|replica| replica.log_end).max().unwrap_or(0)
     }
 }
 

@@ -109,14 +109,16 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
     let (view, mut slots, mut records) = (cluster.view, Vec::new(), Vec::new());
     for row in &cluster.rows {
         let longest = cluster.longest_end(row.partition);
-        let mut copies = Vec::from_iter(
+        let mut replicas = Vec::from_iter(
             view.replicas
                 .iter()
-                .filter(|copy| copy.partition == row.partition.index),
+                .filter(|candidate| candidate.partition == row.partition.index),
         );
         // Draw the leader first, so that a record's name appears on the leader's tile.
-        sort_by_key(&mut copies, |copy| Some(copy.broker) != row.partition.leader);
-        for replica in copies {
+        sort_by_key(&mut replicas, |candidate| {
+            Some(candidate.broker) != row.partition.leader
+        });
+        for replica in replicas {
             let Some(column) = cluster.column(replica.broker) else {
                 continue;
             };
@@ -128,7 +130,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             // Records that the leader does not have take priority over empty slots.
             let diverged = replica.log_end.saturating_sub(replica.parts_at).min(face.count as u64) as usize;
             let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
-            let copy = Cell {
+            let candidate = Cell {
                 replica,
                 role: Role::of(replica, row.partition, broker, view),
                 shown: &replica.last[replica.last.len().saturating_sub(filled)..],
@@ -136,9 +138,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 is_pale: ProcessStatus::from(broker.process).is_gone(),
                 face,
             };
-            slots.push((replica.partition, replica.broker, copy.face.slots));
-            copy.draw_frame(sheet, cluster, row);
-            copy.draw_records(sheet, cluster, row, &mut records);
+            slots.push((replica.partition, replica.broker, candidate.face.slots));
+            candidate.draw_frame(sheet, cluster, row);
+            candidate.draw_records(sheet, cluster, row, &mut records);
         }
     }
     // Named records that newer ones have pushed out of their cell get a label at its left end.
@@ -190,7 +192,7 @@ impl Cell<'_> {
             sheet.target(Target::Leader(index), rect);
         }
         let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
-        let words = words::of_copy(cluster.view, row.partition, self.replica, self.role);
+        let words = words::of_replica(cluster.view, row.partition, self.replica, self.role);
         sheet.thing(format!("cell-{}", self.id()), rect, words, click).metrics =
             words::offsets(row.partition, self.replica, self.behind);
     }
@@ -295,8 +297,10 @@ impl Cell<'_> {
             _ => RecordLook::Plain,
         };
         // A record can be in a log twice, so the tile's id includes the offset.
-        let copy = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
-        let tile = sheet.tile((record.subject, record.sequence), copy, rect).looking(look);
+        let instance = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
+        let tile = sheet
+            .tile((record.subject, record.sequence), instance, rect)
+            .looking(look);
         let is_quiet = tile.is_quiet || self.is_pale;
         tile.quiet_if(is_quiet).numbered(record.offset)
     }

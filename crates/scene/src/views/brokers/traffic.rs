@@ -122,10 +122,10 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
     let Some((leader, cell)) = row.partition.leader.and_then(|id| Some((id, cluster.cell(row, id)?))) else {
         return Vec::new();
     };
-    let copy = |id: BrokerId| {
+    let replica = |id: BrokerId| {
         view.replicas
             .iter()
-            .find(|copy| (copy.partition, copy.broker) == (partition, id))
+            .find(|replica| (replica.partition, replica.broker) == (partition, id))
     };
     let runs = |id| {
         cluster
@@ -133,7 +133,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             .is_some_and(|index| ProcessStatus::from(view.brokers[index].process).runs())
     };
     let newest = |id| {
-        copy(id)?
+        replica(id)?
             .last
             .last()
             .map(|record| record.sent_us)
@@ -164,11 +164,11 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
         };
         let ([down, outlet], [corner, inlet]) = (port(cell, 0.45, inner), port(other, 0.45, inner));
         // A follower that catches up gets old records.
-        let is_behind = copy(*follower)
-            .zip(copy(leader))
+        let is_behind = replica(*follower)
+            .zip(replica(leader))
             .is_some_and(|(own, leader)| !own.in_sync && own.log_end < leader.log_end);
-        let copied_us = newest(*follower).filter(|_| !is_cut(view, leader.into(), (*follower).into()));
-        let copied_us = copied_us.map(|at_us| {
+        let replicated_us = newest(*follower).filter(|_| !is_cut(view, leader.into(), (*follower).into()));
+        let replicated_us = replicated_us.map(|at_us| {
             if is_behind {
                 at_us.max(sheet.now.saturating_sub(LIVE_US - 1))
             } else {
@@ -179,7 +179,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             FlightKind::Replicate,
             (*follower).into(),
             through(&[outlet, down, corner, inlet]),
-            copied_us,
+            replicated_us,
         ));
     }
     let processed = sheet.run.projections().traffic.processed.newest(0);

@@ -179,11 +179,11 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
     )
 }
 
-pub(super) fn of_copy(view: &ClusterView, partition: &PartitionView, copy: &ReplicaView, role: Role) -> String {
+pub(super) fn of_replica(view: &ClusterView, partition: &PartitionView, replica: &ReplicaView, role: Role) -> String {
     let mut said = format!(
         "P{} on broker {}: {}",
-        copy.partition,
-        view.broker_ids.of(copy.broker),
+        replica.partition,
+        view.broker_ids.of(replica.broker),
         role.row().2
     );
     if role.has_crown() {
@@ -199,10 +199,13 @@ pub(super) fn of_copy(view: &ClusterView, partition: &PartitionView, copy: &Repl
     if partition.position.is_none() && partition.committed.is_some() {
         said += " No consumer owns it now.";
     }
-    if copy.parts_at < copy.log_end {
-        said += &format!(" The leader does not have the last {}.", copy.log_end - copy.parts_at);
+    if replica.parts_at < replica.log_end {
+        said += &format!(
+            " The leader does not have the last {}.",
+            replica.log_end - replica.parts_at
+        );
     }
-    if let Some(cut) = &copy.truncated {
+    if let Some(cut) = &replica.truncated {
         said += &format!(
             " Truncated to offset {}: {} deleted.",
             cut.to,
@@ -213,11 +216,11 @@ pub(super) fn of_copy(view: &ClusterView, partition: &PartitionView, copy: &Repl
 }
 
 /// Describes the offsets of a replica that lags `behind` records behind the longest one. The text follows that of
-/// [`of_copy`].
-pub(super) fn offsets(partition: &PartitionView, copy: &ReplicaView, behind: u64) -> String {
+/// [`of_replica`].
+pub(super) fn offsets(partition: &PartitionView, replica: &ReplicaView, behind: u64) -> String {
     let mut said = format!(
         " Log {} to {}, high watermark {}.",
-        copy.log_start, copy.log_end, copy.high_watermark
+        replica.log_start, replica.log_end, replica.high_watermark
     );
     if behind > 0 {
         said += &format!(" It is {} behind.", grouped(behind));

@@ -218,12 +218,16 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     let mark = KeyMark::blank();
     let mut tiles = Vec::new();
     for (replica, place) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
-        let copies = shown
+        let partition_replicas = shown
             .view
             .replicas
             .iter()
             .filter(|other| other.partition == replica.partition);
-        let first = copies.map(|copy| copy.log_end).max().unwrap_or(0).saturating_sub(TILES);
+        let first = partition_replicas
+            .map(|candidate| candidate.log_end)
+            .max()
+            .unwrap_or(0)
+            .saturating_sub(TILES);
         for offset in first.max(replica.log_start)..replica.log_end {
             let along = (offset - first) as f64 + 0.5 - TILES as f64 / 2.0;
             let centre = Point::new(x + step * along, logs.y + row * (f64::from(place) + 0.5));
@@ -324,7 +328,8 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
         }
         x = part.right();
     }
-    let [writes, copies, reads] = crossing.map(per_second);
-    let sentence = format!("Between zones travel {writes} of writes, {copies} of replication, and {reads} of reads.");
+    let [writes, replication, reads] = crossing.map(per_second);
+    let sentence =
+        format!("Between zones travel {writes} of writes, {replication} of replication, and {reads} of reads.");
     sheet.say(sentence);
 }

@@ -30,7 +30,7 @@ pub(super) fn draw<'r>(
     for (broker, rect) in placed {
         let (status, id) = (ProcessStatus::from_broker(broker, view), broker.id);
         let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
-        let copy = ReplicaLog {
+        let replica_log = ReplicaLog {
             part: FIRST_PART + u32::from(id.0),
             rect: strip(rect, 0.36, 0.57),
             entries: &log.entries[..log.entries.len().min(fetched as usize)],
@@ -42,7 +42,7 @@ pub(super) fn draw<'r>(
         let mut shapes = wire(view, session.is_heard, rect, places);
         shapes.extend(card(rect, !status.runs(), None));
         shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
-        shapes.extend(log.shapes(sheet, &copy));
+        shapes.extend(log.shapes(sheet, &replica_log));
         shapes.extend(replica(sheet, view, partition, broker, replica_place(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
         let (name, state) = (view.broker_ids.of(id), status.broker_text(broker));
@@ -122,16 +122,16 @@ fn replica(
     broker: &BrokerView,
     cell: Rect,
 ) -> Vec<Shape> {
-    let copies = || view.replicas.iter().filter(|copy| copy.partition == partition.index);
-    let Some(own) = copies().find(|copy| copy.broker == broker.id) else {
+    let replicas = || view.replicas.iter().filter(|other| other.partition == partition.index);
+    let Some(own) = replicas().find(|other| other.broker == broker.id) else {
         return Vec::new();
     };
     let mut shapes = symbols::lane(cell, own.in_sync.then_some(Ink::Ok));
     let (left, radius) = (cell.x + crown_place(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
     let places = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
     let places = places.min(own.last.len() as u64);
-    let first = copies()
-        .map(|copy| copy.log_end)
+    let first = replicas()
+        .map(|other| other.log_end)
         .max()
         .unwrap_or(0)
         .saturating_sub(places);

@@ -68,27 +68,31 @@ impl<'r> MetadataLog<'r> {
 
     /// Returns the shapes of the replica's slots and of the entries that have arrived. Entries in flight are kept for
     /// [`MetadataLog::draw_flights`].
-    pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &ReplicaLog) -> Vec<Shape> {
-        let arrived = sheet.ease(copy.part, "log end", copy.entries.len() as f64 * FINE) / FINE;
+    pub(super) fn shapes(&mut self, sheet: &mut Sheet, replica: &ReplicaLog) -> Vec<Shape> {
+        let arrived = sheet.ease(replica.part, "log end", replica.entries.len() as f64 * FINE) / FINE;
         let empty = |index: usize| {
             Ink::Edge
                 .stroke(1.0)
                 .faded(0.5)
-                .rect(self.slot(copy.rect, index as f64), 3.0)
+                .rect(self.slot(replica.rect, index as f64), 3.0)
         };
         let mut shapes: Vec<Shape> = (0..self.slots).map(empty).collect();
-        let shown = copy.entries.iter().enumerate().skip(self.first.round() as usize);
+        let shown = replica.entries.iter().enumerate().skip(self.first.round() as usize);
         for (offset, entry) in shown.take(self.slots + 1) {
             let (index, share) = (offset as f64 - self.first, (arrived - offset as f64).min(1.0));
             if share <= 0.0 || index > self.slots as f64 {
                 continue;
             }
-            let own = self.slot(copy.rect, index);
+            let own = self.slot(replica.rect, index);
             let above = Point::new(own.centre().x, own.y - own.h);
-            let from = copy.source.map_or(above, |source| self.slot(source, index).centre());
+            let from = replica.source.map_or(above, |source| self.slot(source, index).centre());
             let rect = around(between(from, own.centre(), share), own.w, own.h);
-            let opacity = if copy.runs && is_fresh(sheet, entry) { 1.0 } else { 0.4 };
-            let look = ((offset as Offset) < copy.committed, opacity);
+            let opacity = if replica.runs && is_fresh(sheet, entry) {
+                1.0
+            } else {
+                0.4
+            };
+            let look = ((offset as Offset) < replica.committed, opacity);
             let tile = tile(entry, rect, look, &sheet.shown.view.broker_ids);
             if share < 0.999 { &mut self.flights } else { &mut shapes }.extend(tile);
         }

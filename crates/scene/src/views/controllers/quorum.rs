@@ -35,7 +35,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
     let active = view.active_controller.and_then(|number| places.controller(number));
     let all = view.controllers.iter().zip(sheet.world.world().controllers());
     for ((seen, controller), &rect) in all.zip(&places.controllers) {
-        let copy = ReplicaLog {
+        let replica_log = ReplicaLog {
             part: seen.number.into(),
             rect: log_strip(rect),
             entries: controller.metadata_log(),
@@ -47,7 +47,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
             runs: runs(seen),
         };
         let mut shapes = head(sheet, view, seen, rect);
-        shapes.extend(log.shapes(sheet, &copy));
+        shapes.extend(log.shapes(sheet, &replica_log));
         sheet.layer(format!("controller-{}", seen.number), shapes);
     }
     crowns(sheet, view, places, log);

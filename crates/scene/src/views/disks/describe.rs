@@ -40,7 +40,7 @@ impl DisksScene {
 impl Machine {
     pub(super) fn description(&self) -> String {
         let own = || self.lanes.iter().filter(|lane| lane.partition.is_some());
-        let copies = own().filter_map(|lane| {
+        let replicas = own().filter_map(|lane| {
             let role = match lane.role {
                 ReplicaRole::Leader => " (leads)",
                 ReplicaRole::CatchingUp => " (catches up)",
@@ -48,12 +48,12 @@ impl Machine {
             };
             Some(format!("P{}{role}", lane.partition?))
         });
-        let (name, copies) = (format!("{} ({})", self.name, self.state), Vec::from_iter(copies));
-        if copies.is_empty() {
+        let (name, replicas) = (format!("{} ({})", self.name, self.state), Vec::from_iter(replicas));
+        if replicas.is_empty() {
             return format!("{name} has no replica of the topic.");
         }
         let [on_disk, in_memory, lost] = [0, 1, 2].map(|part| own().map(|lane| lane.records[part]).sum::<u64>());
-        let mut text = format!("{name} has {}: {}", copies.join(", "), counted(on_disk, "record"));
+        let mut text = format!("{name} has {}: {}", replicas.join(", "), counted(on_disk, "record"));
         if self.places.memory.is_some() {
             text += &format!(" on its disk, and {} only in memory", grouped(in_memory));
         }

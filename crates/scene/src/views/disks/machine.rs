@@ -171,7 +171,7 @@ impl Machine {
         let own = partitions.iter().filter(|row| row.replicas.contains(&broker.id));
         let mut lanes: Vec<_> = own
             .clone()
-            .map(|row| copy_lane(world, broker, row, &places, scale))
+            .map(|row| replica_lane(world, broker, row, &places, scale))
             .collect();
         if scale.lanes > partitions.len() {
             lanes.extend(other_topics(world, broker.id, &places, scale));
@@ -236,7 +236,7 @@ fn way_to_disk(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<W
     Some(WayToDisk::WrittenBack((left_us as f64 / longest_us).min(1.0)))
 }
 
-fn copy_lane(
+fn replica_lane(
     world: Focus,
     broker: &BrokerView,
     row: &PartitionView,
@@ -283,19 +283,19 @@ fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &
     let partitions = world.authoritative_image().partitions.iter();
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
-    let (copies, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
-    let stack = Stack::fitting(rect, copies.max(20), LARGEST);
+    let (replica_count, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
+    let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,
         rect: stack.place(number),
         state: BlockState::Stored,
         from: None,
     };
-    (copies > 0).then(|| ReplicaLane {
+    (replica_count > 0).then(|| ReplicaLane {
         partition: None,
         role: ReplicaRole::Follower,
         rect,
-        blocks: (0..copies).map(block).collect(),
+        blocks: (0..replica_count).map(block).collect(),
         records: [0; 3],
     })
 }

@@ -66,12 +66,12 @@ fn colour(partition: Option<u16>) -> Colour {
     Colour::from_rank(partition.map_or(7, |index| [1, 2, 0, 3, 6, 4][usize::from(index % 6)]))
 }
 
-/// Returns the tile of a block. `copy` distinguishes blocks with the same number in different lanes.
-fn tile(block: &RecordBlock, copy: u16, colour: Colour) -> Tile {
+/// Returns the tile of a block. `lane_id` distinguishes blocks with the same number in different lanes.
+fn tile(block: &RecordBlock, lane_id: u16, colour: Colour) -> Tile {
     let id = TileId {
         subject: NO_RECORD,
         sequence: block.number as u32,
-        copy,
+        instance: lane_id,
     };
     let look = match block.state {
         BlockState::InMemory => RecordLook::Uncommitted,
@@ -163,10 +163,10 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
     }
     sheet.layer(&id, shapes);
     for (lane, place) in machine.lanes.iter().map(|lane| (lane, lane.partition.unwrap_or(255))) {
-        let copy = u16::from(machine.broker.0) << 8 | place;
+        let lane_id = u16::from(machine.broker.0) << 8 | place;
         lane.blocks
             .iter()
-            .for_each(|block| sheet.record(tile(block, copy, colour(lane.partition))));
+            .for_each(|block| sheet.record(tile(block, lane_id, colour(lane.partition))));
     }
     sheet.target(Target::Broker(machine.broker), places.frame);
     sheet.thing(

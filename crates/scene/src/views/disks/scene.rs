@@ -237,10 +237,10 @@ fn scale(
     lanes: usize,
 ) -> MachineScale {
     let on_disk = if lanes <= 2 { 100 } else { 24 };
-    let copies = brokers
+    let replicas = brokers
         .iter()
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
-    let needs = copies.filter_map(|(broker, partition)| {
+    let needs = replicas.filter_map(|(broker, partition)| {
         let replica = replica_of(&world, broker.id, partition)?;
         let [start, flushed, _, end] = stretches(world, broker, replica, places.memory.is_some());
         Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))

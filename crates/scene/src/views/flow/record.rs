@@ -79,7 +79,7 @@ impl FlowRecordId {
             Self::Typed(hash, partition) => TileId {
                 subject: hash.cast_unsigned(),
                 sequence: partition.into(),
-                copy: 1,
+                instance: 1,
             },
         }
     }

@@ -53,7 +53,7 @@ pub(crate) fn policy(config: &LogConfig) -> String {
         ""
     };
     match (compacts, &limits[..]) {
-        _ if config.copies() => tiered_policy(config),
+        _ if config.is_copy_enabled() => tiered_policy(config),
         ("", []) => "Every record stays for ever.".to_owned(),
         (_, []) => compacts.trim_end().to_owned(),
         _ => format!("{compacts}A segment is deleted {}.", limits.join(", or ")),
@@ -104,7 +104,7 @@ impl<'a> Cleanup<'a> {
             0 if frame.is_freed => (SegmentState::Deleted, "freed".to_owned()),
             0 => (SegmentState::Deleted, "deleted".to_owned()),
             2.. => (SegmentState::Many, counted(frame.segments.len() as u64, "segment")),
-            _ if index < self.due && self.waits_for_copy(index) => (SegmentState::Expired, "not copied".to_owned()),
+            _ if index < self.due && self.waits_for_upload(index) => (SegmentState::Expired, "not copied".to_owned()),
             _ if index < self.due => (SegmentState::Expired, "expired".to_owned()),
             _ if index + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
             _ if compacts && segment.base < self.cleanable.first_dirty => (SegmentState::Clean, "clean".to_owned()),
@@ -115,8 +115,8 @@ impl<'a> Cleanup<'a> {
                         .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
                 ),
                 match left {
-                    _ if log.config().copies() && !self.waits_for_copy(index) => "copied".to_owned(),
-                    Some(us) if !log.config().copies() => format!("{} left", time_up(us)),
+                    _ if log.config().is_copy_enabled() && !self.waits_for_upload(index) => "copied".to_owned(),
+                    Some(us) if !log.config().is_copy_enabled() => format!("{} left", time_up(us)),
                     _ => "closed".to_owned(),
                 },
             ),
@@ -124,9 +124,9 @@ impl<'a> Cleanup<'a> {
     }
 
     /// Whether the segment at that index must stay on the disk until the remote store has it.
-    fn waits_for_copy(&self, index: usize) -> bool {
+    fn waits_for_upload(&self, index: usize) -> bool {
         let (log, end) = (self.replica.log(), self.replica.log().segment_end(index));
-        log.config().copies() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
+        log.config().is_copy_enabled() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
     }
 
     /// Describes what retention or the cleaner does to the log next. Returns an empty string if nothing is due soon.
@@ -135,9 +135,9 @@ impl<'a> Cleanup<'a> {
         let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));
         let dirty = percent_rounded(cleanable.dirty_permille());
         match (check, round) {
-            _ if self.due > 0 && self.waits_for_copy(0) => "A segment stays until it is copied.".to_owned(),
+            _ if self.due > 0 && self.waits_for_upload(0) => "A segment stays until it is copied.".to_owned(),
             // The frames say which segments leave the disk. No record is deleted.
-            _ if log.config().copies() => String::new(),
+            _ if log.config().is_copy_enabled() => String::new(),
             (Some(check), _) if self.due > 0 => {
                 let offset = grouped(log.segment_end(self.due - 1));
                 format!("In {check}, retention deletes everything before offset {offset}.")

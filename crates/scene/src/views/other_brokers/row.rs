@@ -15,7 +15,7 @@ const NEW_US: f64 = 500_000.0;
 /// The minimum width of a tile with a letter. A line of narrower tiles is easier to read without letters.
 const MIN_LETTERED: f64 = 11.5;
 /// The number of tile ids that each row reserves per job. No row has that many tiles of one job.
-const COPIES: u16 = 1_024;
+const TILES_PER_JOB: u16 = 1_024;
 
 /// A record of the run, which each broker gets as a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -130,12 +130,12 @@ impl Row {
     /// Creates a tile for a job. Several tiles of a job in one role keep their identity by the order of the calls. Only
     /// the first original shows the job's name.
     pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: Way) -> Tile {
-        let mut copy = role as u16;
-        while !self.taken.insert((job.id, copy)) {
-            copy += 2;
+        let mut instance = role as u16;
+        while !self.taken.insert((job.id, instance)) {
+            instance += 2;
         }
-        let tile = sheet.tile(job.id, self.number * COPIES + copy, rect);
-        let tile = if copy == 0 { tile } else { tile.without_name() };
+        let tile = sheet.tile(job.id, self.number * TILES_PER_JOB + instance, rect);
+        let tile = if instance == 0 { tile } else { tile.without_name() };
         let tile = if rect.w < MIN_LETTERED { tile.reading("") } else { tile };
         if !producer::is_slow(sheet) {
             return tile;

@@ -58,13 +58,13 @@ impl Line<'_> {
     /// Creates one of the request's tiles. Only the row, or the first event if there is no row, shows the lesson's
     /// label, so that it appears once.
     pub(super) fn tile(&self, sheet: &Sheet, place: Place, rect: Rect) -> Tile {
-        let copy = match place {
+        let instance = match place {
             Place::Row => 0,
             Place::Outbox => 1,
             Place::Event(is_repeat) => 2 + u16::from(is_repeat),
             Place::Effect(group, is_repeat) => 4 + 2 * group + u16::from(is_repeat),
         };
-        let tile = sheet.tile(self.request.id, copy, rect).reading(&self.name(sheet));
+        let tile = sheet.tile(self.request.id, instance, rect).reading(&self.name(sheet));
         match place {
             Place::Row => tile,
             Place::Event(false) if !self.request.has_row => tile,

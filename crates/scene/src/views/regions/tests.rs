@@ -66,7 +66,7 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
         let place = after.place_of(part).unwrap();
         after.tiles.iter().filter(|tile| place.contains(&tile.rect)).count() as u64
     };
-    let missing = playback.run().world().mirrored_from(Region::East).unwrap().not_copied;
+    let missing = playback.run().world().mirrored_from(Region::East).unwrap().not_mirrored;
     assert!(missing > 0 && has_red(&after));
     assert_eq!(tiles_in("part tail"), missing);
     assert_eq!(tiles_in("part orders") - tiles_in("part west east.orders"), missing);
@@ -103,7 +103,7 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
         playback.run().world().mirrored_from(Region::East).unwrap(),
     );
     let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.place_of(part).unwrap());
-    let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_copied) as f64;
+    let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_mirrored) as f64;
     assert!((repeats.w / (repeats.right() - log.x) - share).abs() < 0.02);
 }
 

@@ -99,7 +99,7 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
         JourneyWhat::Crashed => "killed its consumer".to_owned(),
         JourneyWhat::Failed { .. } => "is tried again in place".to_owned(),
         JourneyWhat::SentOn { .. } => "on its way".to_owned(),
-        JourneyWhat::CopyFailed(_) => "its copy cannot be written".to_owned(),
+        JourneyWhat::RetryWriteFailed(_) => "its copy cannot be written".to_owned(),
         JourneyWhat::Stored => {
             let topic = names.topic(last.partition.topic);
             match due.map(|due| due.saturating_sub(run.now())).filter(|left| *left > 0) {
@@ -159,7 +159,7 @@ fn line(step: &JourneyStep) -> RecordEvent {
             about = "now its consumer can commit past it";
             ("stored here and acknowledged".to_owned(), None, "")
         }
-        JourneyWhat::CopyFailed(error) => {
+        JourneyWhat::RetryWriteFailed(error) => {
             about = "its consumer may not commit past it";
             ("its copy is not stored:".to_owned(), Some(error.name()), "bad")
         }
@@ -216,7 +216,7 @@ pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
                 Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
                 Destination::DeadLetters => (MarkKind::Symptom, "a dead letter".to_owned()),
             },
-            JourneyWhat::CopyFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
+            JourneyWhat::RetryWriteFailed(_) => (MarkKind::Symptom, "its copy fails".to_owned()),
             JourneyWhat::Crashed => (MarkKind::Symptom, "kills its consumer".to_owned()),
             JourneyWhat::Skipped => (MarkKind::Symptom, "skipped".to_owned()),
             JourneyWhat::Processed => (MarkKind::Stable, "processed".to_owned()),

@@ -71,9 +71,9 @@ impl Slots {
 
     /// Returns the tile of a record whose pegs begin at x = `edge`. The tile has no letter, because this view is about
     /// fields and not keys.
-    pub(super) fn tile(&self, sheet: &Sheet, (id, copy): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
+    pub(super) fn tile(&self, sheet: &Sheet, (id, instance): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
         sheet
-            .tile(id, copy, self.body_at(edge))
+            .tile(id, instance, self.body_at(edge))
             .reading("")
             .with_pegs(self.pegs(schema))
     }

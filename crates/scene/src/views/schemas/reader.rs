@@ -109,9 +109,9 @@ fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let mut drawn = Vec::new();
     for (&(id, schema), edge) in pile.chain(reader.read.iter().map(|record| (record, dock))) {
         // Each duplicate of a record gets its own tile.
-        let copy = drawn.iter().filter(|other| **other == id).count() as u16;
+        let instance = drawn.iter().filter(|other| **other == id).count() as u16;
         drawn.push(id);
-        let tile = slots.tile(sheet, (id, copy), schema, edge);
+        let tile = slots.tile(sheet, (id, instance), schema, edge);
         sheet.record(tile.along(origin(sheet, layout)));
     }
 }

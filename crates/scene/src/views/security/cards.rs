@@ -63,9 +63,9 @@ struct Records {
     route: Vec<Point>,
 }
 
-/// Draws the newest records of two kinds as one stack, the second kind on top. `copy` and `copy + 1` make their tile
-/// ids unique. The first `read` records are drawn as already read.
-fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
+/// Draws the newest records of two kinds as one stack, the second kind on top. `instance` and `instance + 1` make their
+/// tile ids unique. The first `read` records are drawn as already read.
+fn stack(sheet: &mut Sheet, topic: Focus, instance: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
     let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
         return;
     };
@@ -86,7 +86,7 @@ fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read:
     let (shown, mut place) = ([counts[0].min(most - upper), upper], 0);
     for (kind, records) in kinds.iter().enumerate() {
         for number in counts[kind] - shown[kind]..counts[kind] {
-            let id = tile_id((subject, number as u32), copy + kind as u16);
+            let id = tile_id((subject, number as u32), instance + kind as u16);
             let look = if number < read / each {
                 RecordLook::Read
             } else {
@@ -101,7 +101,13 @@ fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read:
 
 /// Draws the card of an application. Producers show their failed and waiting records, and consumers those that they
 /// have read.
-fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row: &Row, places: &Places) -> Vec<Shape> {
+fn application_card(
+    sheet: &mut Sheet,
+    application: &Application,
+    instance: u16,
+    row: &Row,
+    places: &Places,
+) -> Vec<Shape> {
     let (rect, font) = (row.card, places.font);
     let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
     let (name, mut room) = named(rect, [&application.user; 2], font * 1.7, font);
@@ -175,7 +181,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
         }
     }
     if let Some(topic) = topic {
-        stack(sheet, topic, copy, &kinds, 0, room, places);
+        stack(sheet, topic, instance, &kinds, 0, room, places);
     }
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);

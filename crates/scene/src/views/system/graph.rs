@@ -180,7 +180,7 @@ impl<'w> Graph<'w> {
         for topic in world.topics().filter(|topic| topic.framework().is_none()) {
             let name = &topic.topic().name;
             // Only one region is active at first. Skip the unused topics of the other, which would only be empty boxes.
-            let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_copy(name);
+            let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_remote_topic(name);
             let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
             if region == Region::West && !regions.concerns(name) || is_spare && is_empty() {
                 continue;
@@ -224,7 +224,7 @@ impl<'w> Graph<'w> {
         let place = self.node(name, Part::Topic, topic, region);
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
-        let is_derived = is_served || is_output || setup.systems.regions.is_copy(name);
+        let is_derived = is_served || is_output || setup.systems.regions.is_remote_topic(name);
         let has_own = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
         if topic.topic().producers > 0 && has_own || topic.real_producers_for(None).next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
@@ -276,22 +276,22 @@ impl<'w> Graph<'w> {
                 let name = name_in(region, &of(east.region(region)?)?.topic().name);
                 graph.nodes.iter().position(|node| node.name == name)
             };
-            let (source, copy) = (
+            let (source, remote) = (
                 topic(self, region.other(), World::mirrored),
-                topic(self, region, World::mirror_copy),
+                topic(self, region, World::remote_topic),
             );
-            if let Some((source, copy)) = source
-                .zip(copy)
-                .filter(|(_, copy)| self.nodes[*copy].focus.mirror().is_some())
+            if let Some((source, remote)) = source
+                .zip(remote)
+                .filter(|(_, remote)| self.nodes[*remote].focus.mirror().is_some())
             {
                 let mirror = self.node(
                     System::Mirror.name(),
                     Part::System(System::Mirror),
-                    self.nodes[copy].focus,
+                    self.nodes[remote].focus,
                     region,
                 );
                 self.connect(source, mirror);
-                self.connect(mirror, copy);
+                self.connect(mirror, remote);
             }
         }
     }

@@ -27,7 +27,7 @@ struct Stop {
     node: usize,
     visit: Visit,
     /// Distinguishes the tiles of one record, and stays the same from one frame to the next.
-    copy: u16,
+    instance: u16,
     route: Vec<Point>,
     /// Whether the record still waits in this topic for a reader.
     waits: bool,
@@ -72,7 +72,10 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                 _ if stop.has_failed => RecordLook::Failed,
                 _ => RecordLook::Plain,
             };
-            let tile = sheet.tile(trail.id, stop.copy, rect).looking(look).along(stop.route);
+            let tile = sheet
+                .tile(trail.id, stop.instance, rect)
+                .looking(look)
+                .along(stop.route);
             sheet.record(if index == main { tile } else { tile.without_name() });
             if index == main {
                 let (subject, sequence) = (sheet.shown.palette.text(trail.id.0), trail.id.1);
@@ -149,7 +152,7 @@ impl Walk<'_, '_> {
     }
 
     /// Follows the record onwards from the last node of `path`, the nodes that it has passed so far.
-    fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, copy: u16, route: Vec<Point>) {
+    fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, instance: u16, route: Vec<Point>) {
         let (graph, Some(&node)) = (self.graph, path.last()) else {
             return;
         };
@@ -164,16 +167,16 @@ impl Walk<'_, '_> {
         for (place, next) in (0_u16..).zip(next) {
             // Each branch has its own tile. The first branch keeps the tile that arrived here.
             let branch = if is_topic { place } else { ways };
-            let copy = if branch == 0 {
-                copy
+            let instance = if branch == 0 {
+                instance
             } else {
-                copy.wrapping_mul(31).wrapping_add(next as u16 + 1)
+                instance.wrapping_mul(31).wrapping_add(next as u16 + 1)
             };
             if let Some(arrival) = visits[next] {
                 let mut route = route.clone();
                 route.extend(self.way(node, visit, next, arrival));
                 path.push(next);
-                self.go_on(visits, path, copy, route);
+                self.go_on(visits, path, instance, route);
                 path.pop();
             } else if is_topic {
                 let failure = Hop::Failed(graph.nodes[next].focus.group);
@@ -181,7 +184,7 @@ impl Walk<'_, '_> {
                 self.stop(Stop {
                     node,
                     visit,
-                    copy,
+                    instance,
                     route: route.clone(),
                     waits: true,
                     has_failed,
@@ -196,7 +199,7 @@ impl Walk<'_, '_> {
             self.stop(Stop {
                 node,
                 visit,
-                copy,
+                instance,
                 route,
                 waits: false,
                 has_failed,
@@ -205,7 +208,7 @@ impl Walk<'_, '_> {
     }
 
     fn stop(&mut self, stop: Stop) {
-        if self.stops.len() < MAX_TILES && self.stops.iter().all(|other| other.copy != stop.copy) {
+        if self.stops.len() < MAX_TILES && self.stops.iter().all(|other| other.instance != stop.instance) {
             self.stops.push(stop);
         }
     }

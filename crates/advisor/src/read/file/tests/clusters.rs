@@ -14,14 +14,18 @@ fn nodes(cluster: &Cluster) -> String {
     }
 }
 
-/// `name partitions×copies settings` of each topic.
+/// `name partitions×replication_factor settings` of each topic.
 pub(super) fn topics(cluster: &Cluster) -> Vec<String> {
     let count = |count: Option<u32>| count.map_or("?".to_owned(), |count| count.to_string());
     let lines = cluster.topics.values().map(|topic| {
-        let (partitions, copies) = (count(topic.partition_count), count(topic.replication_factor));
-        format!("{} {partitions}×{copies} {}", topic.name, values(&topic.settings))
-            .trim()
-            .to_owned()
+        let (partitions, replication_factor) = (count(topic.partition_count), count(topic.replication_factor));
+        format!(
+            "{} {partitions}×{replication_factor} {}",
+            topic.name,
+            values(&topic.settings)
+        )
+        .trim()
+        .to_owned()
     });
     lines.collect()
 }

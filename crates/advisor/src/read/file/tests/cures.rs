@@ -69,7 +69,10 @@ fn a_cure_has_the_form_of_its_file() {
         cure(topic, "min.insync.replicas", "1"),
         "config = {\n  \"min.insync.replicas\" = \"1\"\n}"
     );
-    assert_eq!(topic.notation.copies_block(3).unwrap().text, "replication_factor = 3");
+    assert_eq!(
+        topic.notation.replication_factor_block(3).unwrap().text,
+        "replication_factor = 3"
+    );
 }
 
 #[test]

@@ -154,11 +154,11 @@ impl CheckpointTask {
         committed: &[(PartitionId, OffsetAndMetadata)],
         task: &SourceTask,
     ) -> Vec<(PartitionId, OffsetAndMetadata)> {
-        let Some((_, copy)) = task.topics() else {
+        let Some((_, remote_topic)) = task.topics() else {
             return Vec::new();
         };
         let all = self.checkpoints.iter();
-        all.map(|(index, (_, translated))| (copy.partition_at(*index), *translated))
+        all.map(|(index, (_, translated))| (remote_topic.partition_at(*index), *translated))
             .filter(|(id, new)| !committed.iter().any(|(of, old)| of == id && old.offset >= *new))
             .map(|(id, new)| (id, new.into()))
             .collect()

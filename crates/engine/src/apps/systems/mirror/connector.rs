@@ -84,13 +84,13 @@ impl SourceConnector {
     /// partitions to replicate and the id of the remote topic; otherwise `None`.
     pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
         let source = self.source.take().filter(|_| self.describing.is_waiting())?;
-        let name: Arc<str> = self.config.copy().into();
-        let (original, copy) = (source.topic(&self.config.topic), target.topic(&name));
-        self.has_seen_topics |= original.is_some() && copy.is_some();
+        let name: Arc<str> = self.config.remote_topic().into();
+        let (original, remote) = (source.topic(&self.config.topic), target.topic(&name));
+        self.has_seen_topics |= original.is_some() && remote.is_some();
         // The admin client does not wait here for the result of a change, so the round begins again.
         self.describing.retry(ctx);
         let mut found = None;
-        match (original, copy) {
+        match (original, remote) {
             _ if !self.has_seen_topics => return None,
             (Some((_, original)), None) if self.is_refreshing => {
                 self.is_syncing_configs = true;
@@ -102,7 +102,9 @@ impl SourceConnector {
                 })));
                 return None;
             }
-            (Some((_, original)), Some((_, copy))) if self.is_refreshing && copy.partitions < original.partitions => {
+            (Some((_, original)), Some((_, remote)))
+                if self.is_refreshing && remote.partitions < original.partitions =>
+            {
                 ctx.administer(AdminRequest::CreatePartitions {
                     topic: name,
                     count: original.partitions,
@@ -110,9 +112,9 @@ impl SourceConnector {
                 });
                 return None;
             }
-            (Some((_, original)), Some((id, copy))) => {
+            (Some((_, original)), Some((id, remote))) => {
                 if self.is_syncing_configs {
-                    sync_configs((&source, original), (target, copy), ctx);
+                    sync_configs((&source, original), (target, remote), ctx);
                 }
                 found = self.is_refreshing.then_some((original.partitions, id));
             }
@@ -129,8 +131,8 @@ impl SourceConnector {
 fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, &TopicState), ctx: &mut Ctx) {
     let [from, to] = [source.1, target.1].map(|topic| format!("topics/{}", topic.name));
     let (wanted, present) = (&source.0.configs, &target.0.configs);
-    let only_in_copy = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
-    let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_copy))
+    let only_in_remote = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
+    let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_remote))
         .filter(|(name, _)| !EXCLUDED.contains(name) && wanted.get(&from, name) != present.get(&to, name))
         .map(|(name, _)| ConfigEntry {
             resource: to.as_str().into(),
@@ -140,12 +142,12 @@ fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, 
         .collect();
     // The settings that a topic has from the start of the run are not stored as config entries, so they are compared
     // separately.
-    let [original, copy] = [source.1, target.1].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
+    let [original, remote] = [source.1, target.1].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
     let log = LogConfig {
-        log_append_time: copy.log_append_time,
+        log_append_time: remote.log_append_time,
         ..original
     };
-    if entries.is_empty() && log == copy {
+    if entries.is_empty() && log == remote {
         return;
     }
     ctx.administer(AdminRequest::AlterDynamicConfigs(entries));

@@ -97,7 +97,7 @@ impl Mirror {
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         match message {
             _ if Reader::owns(&message) && self.stop.has_begun() => {}
-            _ if Reader::owns(&message) => self.task.copy(from, message, ctx),
+            _ if Reader::owns(&message) => self.task.replicate(from, message, ctx),
             Message::Response(response) if response.channel == Channel::Coordinator => {
                 self.on_admin_response(from, *response, ctx);
             }
@@ -116,8 +116,8 @@ impl Mirror {
             (TARGET_GROUP, body) => self.checkpoints.on_target(from, body, &self.task, ctx),
             (SOURCE_TOPICS, ResponseBody::Metadata(image)) => self.connector.on_source(image, ctx),
             (TARGET_TOPICS, ResponseBody::Metadata(image)) => {
-                if let Some((partitions, copy)) = self.connector.on_target(&image, ctx)
-                    && self.task.configure(partitions, copy)
+                if let Some((partitions, remote_topic)) = self.connector.on_target(&image, ctx)
+                    && self.task.configure(partitions, remote_topic)
                 {
                     self.stop.begin(ctx);
                 }
@@ -128,7 +128,7 @@ impl Mirror {
 
     /// Returns the identities of the records that MirrorMaker has written to the remote topic with this id, or `None`
     /// if it has tracked none for that id.
-    pub(crate) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
-        self.task.written_to(copy)
+    pub(crate) fn written_to(&self, remote_topic: TopicId) -> Option<&Sink> {
+        self.task.written_to(remote_topic)
     }
 }

@@ -37,14 +37,14 @@ struct PartitionState {
 impl OffsetSyncWriter {
     /// Notes a replicated record. It gets an offset sync if it is the first of this task, if the source has skipped
     /// offsets, if the remote offset has moved back, or after `offset.lag.max` records.
-    pub(super) fn copied(&mut self, partition: u16, (source, copy): Pair, lag_max: u64) {
-        let follows = |last: &&PartitionState| source == last.latest.0 + 1 && copy >= last.latest.1;
+    pub(super) fn on_replicated(&mut self, partition: u16, (source, remote): Pair, lag_max: u64) {
+        let follows = |last: &&PartitionState| source == last.latest.0 + 1 && remote >= last.latest.1;
         let synced = self.partitions.get(&partition).filter(follows).map(|last| last.synced);
-        let recent = synced.filter(|synced| copy < synced + 1 + lag_max);
+        let recent = synced.filter(|synced| remote < synced + 1 + lag_max);
         let state = PartitionState {
-            latest: (source, copy),
+            latest: (source, remote),
             is_delayed: recent.is_some(),
-            synced: recent.unwrap_or(copy),
+            synced: recent.unwrap_or(remote),
         };
         self.partitions.insert(partition, state);
         if !state.is_delayed {
@@ -92,12 +92,12 @@ pub struct OffsetSyncStore {
 impl OffsetSyncStore {
     /// Adds an offset sync: the offsets of one record in the source and in the remote topic. If the source offset has
     /// moved back, all older syncs are discarded.
-    pub fn add(&mut self, source: Offset, copy: Offset) {
+    pub fn add(&mut self, source: Offset, remote: Offset) {
         if self.places.first().is_none_or(|newest| source < newest.0) {
-            self.places = vec![(source, copy); PLACES];
+            self.places = vec![(source, remote); PLACES];
             return;
         }
-        let mut displaced = vec![std::mem::replace(&mut self.places[0], (source, copy))];
+        let mut displaced = vec![std::mem::replace(&mut self.places[0], (source, remote))];
         for index in 1..PLACES {
             let (newer, reach) = (self.places[index - 1], 1 << (index - 1));
             if newer.0 - self.places[index].0 <= reach {
@@ -121,8 +121,8 @@ impl OffsetSyncStore {
     /// (`translateDownstream`).
     #[must_use]
     pub fn translate(&self, committed: Offset) -> Option<Offset> {
-        let (source, copy) = self.places.iter().find(|(source, _)| *source <= committed)?;
-        Some(copy + u64::from(*source < committed))
+        let (source, remote) = self.places.iter().find(|(source, _)| *source <= committed)?;
+        Some(remote + u64::from(*source < committed))
     }
 
     /// Returns the source offsets of the distinct offset syncs in the store, in ascending order.
@@ -142,9 +142,9 @@ mod tests {
     fn a_translated_offset_is_never_too_late() {
         let (mut writer, mut store) = (OffsetSyncWriter::default(), OffsetSyncStore::default());
         for n in 0..250 {
-            writer.copied(0, (1_000 + n, n), 100);
-            if let Some((_, (source, copy))) = writer.send_next(n) {
-                store.add(source, copy);
+            writer.on_replicated(0, (1_000 + n, n), 100);
+            if let Some((_, (source, remote))) = writer.send_next(n) {
+                store.add(source, remote);
             }
         }
         let translated = [999, 1_000, 1_001, 1_100, 1_102, 1_250].map(|offset| store.translate(offset));
@@ -157,7 +157,7 @@ mod tests {
     fn the_partitions_share_ten_pairs_in_flight_and_each_keeps_its_last() {
         let (mut writer, mut sent) = (OffsetSyncWriter::default(), 0);
         for (partition, n) in (0..2).flat_map(|partition| (0..15).map(move |n| (partition, n))) {
-            writer.copied(partition, (n, n), 0);
+            writer.on_replicated(partition, (n, n), 0);
             sent += u8::from(writer.send_next(1).is_some());
         }
         assert_eq!(sent, 10);
@@ -178,7 +178,7 @@ mod tests {
         let mut store = OffsetSyncStore::default();
         [(0, 0), (101, 101), (50, 150)]
             .into_iter()
-            .for_each(|(source, copy)| store.add(source, copy));
+            .for_each(|(source, remote)| store.add(source, remote));
         assert_eq!([10, 120].map(|offset| store.translate(offset)), [None, Some(151)]);
     }
 }

@@ -19,7 +19,7 @@ pub(super) struct SourceTask {
     client: SystemClient,
     config: RegionsConfig,
     flush_interval_us: Micros,
-    partitions: Vec<CopiedPartition>,
+    partitions: Vec<MirroredPartition>,
     /// The id of the remote topic.
     target: Option<TopicId>,
     /// The records that the task has written to the remote topic. Only the metrics of the run need them.
@@ -31,7 +31,7 @@ pub(super) struct SourceTask {
 }
 
 #[derive(Debug, Clone, Default)]
-struct CopiedPartition {
+struct MirroredPartition {
     /// The source offset after the last record that was written to the remote topic.
     to: Offset,
     /// The source offset at the last flush. A new task begins there.
@@ -56,7 +56,7 @@ impl SourceTask {
             client,
             config,
             flush_interval_us,
-            partitions: vec![CopiedPartition::default(); partitions.into()],
+            partitions: vec![MirroredPartition::default(); partitions.into()],
             target: None,
             in_target: Sink::default(),
             syncs: OffsetSyncWriter::default(),
@@ -82,7 +82,8 @@ impl SourceTask {
     pub(super) fn configure(&mut self, partitions: u16, target: TopicId) -> bool {
         let has_more = usize::from(partitions) > self.partitions.len();
         if has_more {
-            self.partitions.resize_with(partitions.into(), CopiedPartition::default);
+            self.partitions
+                .resize_with(partitions.into(), MirroredPartition::default);
         }
         self.set_target(target) || has_more
     }
@@ -98,7 +99,7 @@ impl SourceTask {
 
     /// Handles a message for the task's consumer, and sends the fetched records to the remote topic, outside any
     /// transaction. Each record keeps its partition and timestamp, but gets a new offset.
-    pub(super) fn copy(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
+    pub(super) fn replicate(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         let read = self.reader.receive(from, message, ctx.now());
         for (index, to) in self.reader.take_truncated() {
             if let Some(topic) = self.reader.topic_id() {
@@ -125,12 +126,13 @@ impl SourceTask {
     /// Handles an input for the producer.
     pub(super) fn on_producer(&mut self, input: Input, ctx: &mut Ctx) {
         match self.writer.on(input, ctx) {
-            Some((source, Ok((copy, offset)))) => {
-                self.set_target(copy.topic);
+            Some((source, Ok((remote_partition, offset)))) => {
+                self.set_target(remote_partition.topic);
                 self.in_target.apply(source.subject, source.sequence, true);
                 self.partitions[usize::from(source.partition)].to = source.offset + 1;
                 let pair = (source.offset, offset);
-                self.syncs.copied(source.partition, pair, self.config.offset_lag_max);
+                self.syncs
+                    .on_replicated(source.partition, pair, self.config.offset_lag_max);
                 self.send_syncs(ctx.now());
             }
             Some((_, Err(_))) => {
@@ -164,8 +166,8 @@ impl SourceTask {
     /// Sends the pending offset syncs. One that has to wait is sent after the next replicated record, or at the next
     /// flush (`commitRecord`, `commit`).
     fn send_syncs(&mut self, now: Micros) {
-        while let Some((partition, (source, copy))) = self.syncs.send_next(now) {
-            self.partitions[usize::from(partition)].store.add(source, copy);
+        while let Some((partition, (source, remote))) = self.syncs.send_next(now) {
+            self.partitions[usize::from(partition)].store.add(source, remote);
         }
     }
 
@@ -185,8 +187,8 @@ impl SourceTask {
 
     /// Returns the records that the task has written to the topic with this id, or `None` if that is not its current
     /// remote topic.
-    pub(super) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
-        (self.target == Some(copy)).then_some(&self.in_target)
+    pub(super) fn written_to(&self, remote_topic: TopicId) -> Option<&Sink> {
+        (self.target == Some(remote_topic)).then_some(&self.in_target)
     }
 }
 

@@ -62,9 +62,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, s
     }
     sheet.layer("rolling", shapes);
     taken.into_iter().for_each(|rect| sheet.keep_clear(rect));
-    for (copy, lack) in track.lacks(slots, sheet.world.rate()) {
+    for (replica, lack) in track.lacks(slots, sheet.world.rate()) {
         sheet.layer(
-            format!("lack-P{}-B{}", copy.partition, copy.broker.0),
+            format!("lack-P{}-B{}", replica.partition, replica.broker.0),
             gap(lack).to_vec(),
         );
     }
@@ -77,8 +77,8 @@ impl Track<'_> {
     }
 
     fn is_in_sync(&self, broker: BrokerId) -> bool {
-        let mut copies = self.view.replicas.iter().filter(|copy| copy.broker == broker);
-        copies.all(|copy| copy.in_sync)
+        let mut replicas = self.view.replicas.iter().filter(|replica| replica.broker == broker);
+        replicas.all(|replica| replica.in_sync)
     }
 
     fn operators(&self) -> Vec<Point> {
@@ -198,22 +198,22 @@ impl Track<'_> {
         /// The approximate time of a leadership handover plus a broker's start, in seconds.
         const AROUND_S: f64 = 4.0;
         let replicas = &self.view.replicas;
-        let behind = |copy: &ReplicaView| {
-            let same = replicas.iter().filter(|other| other.partition == copy.partition);
+        let behind = |replica: &ReplicaView| {
+            let same = replicas.iter().filter(|other| other.partition == replica.partition);
             same.map(|other| other.log_end)
                 .max()
                 .unwrap_or(0)
-                .saturating_sub(copy.log_end) as f64
+                .saturating_sub(replica.log_end) as f64
         };
-        let late = || replicas.iter().filter(|copy| !copy.in_sync);
+        let late = || replicas.iter().filter(|replica| !replica.in_sync);
         let away_s = self.facts.down_us as f64 / 1e6 + AROUND_S;
         let usual = f64::from(rate) * away_s / self.view.partitions.len().max(1) as f64;
         let full = late().map(behind).fold(usual.max(1.0), f64::max);
-        let bar = |copy: &'t ReplicaView| {
-            let ReplicaView { partition, broker, .. } = copy;
+        let bar = |replica: &'t ReplicaView| {
+            let ReplicaView { partition, broker, .. } = replica;
             let (.., whole) = slots.iter().find(|(index, id, _)| (index, id) == (partition, broker))?;
-            let width = whole.w * behind(copy) / full;
-            Some((copy, Rect::new(whole.right() - width, whole.y, width, whole.h)))
+            let width = whole.w * behind(replica) / full;
+            Some((replica, Rect::new(whole.right() - width, whole.y, width, whole.h)))
         };
         late().filter(|_| !self.facts.is_done).filter_map(bar).collect()
     }

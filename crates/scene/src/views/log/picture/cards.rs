@@ -35,11 +35,11 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], ro
             sheet.ease(&writer.name, "y", top + pitch * (f64::from(place) + 0.5)),
         );
         let rect = around(centre, room.w, (pitch - 8.0).min(0.9 * room.w + 14.0));
-        for log in logs.iter().filter(|log| log.copy.is_read) {
+        for log in logs.iter().filter(|log| log.replica.is_read) {
             let is_open = writer
                 .transaction
                 .as_ref()
-                .is_some_and(|own| own.partitions.contains(&log.copy.id.0));
+                .is_some_and(|own| own.partitions.contains(&log.replica.id.0));
             let (from, to) = (
                 Point::new(rect.x, centre.y),
                 Point::new(log.lane.right() + 2.0, log.tiles.centre().y),

@@ -8,14 +8,14 @@ use partitura_draw::{Ink, Point, Rect, text_at};
 use partitura_format::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (topic, copy, (partition, broker), font) = (log.topic, log.copy, log.copy.id, sheet.font);
+    let (topic, replica, (partition, broker), font) = (log.topic, log.replica, log.replica.id, sheet.font);
     let (y, mut shapes) = (log.head.y + log.line / 2.0, Vec::new());
-    let first = topic.copies.iter().find(|copy| copy.store.is_none());
-    let is_first = first.is_some_and(|first| first.id == copy.id);
+    let first = topic.replicas.iter().find(|replica| replica.store.is_none());
+    let is_first = first.is_some_and(|first| first.id == replica.id);
     let policy = log
         .policy
         .map(|rect| Ink::Soft.text(text_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
-    if let Some(store) = &copy.store {
+    if let Some(store) = &replica.store {
         sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
         return super::store::draw_head(sheet, log, store.symptom.as_deref());
     }
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     .fit(0.6 * log.head.w);
     let (mut left, mut right) = (name.bounds().right() + 4.0, log.head.right());
     shapes.push(Ink::Text.text(name));
-    if copy.is_leader {
+    if replica.is_leader {
         shapes.push(symbols::crown(
             Point::new(left + 0.6 * font, y),
             1.15 * font,
@@ -40,7 +40,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     if sheet.shown.details.is_free() {
         let files = Badge {
-            is_filled: sheet.request.choices.copy == Some(copy.id),
+            is_filled: sheet.request.choices.replica == Some(replica.id),
             ..Badge::new("Files", Ink::Soft)
         };
         right -= files.width() + 6.0;
@@ -57,29 +57,29 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .marks
         .partitions
         .get(&partition.index)
-        .filter(|_| copy.is_read)
+        .filter(|_| replica.is_read)
         .or(title);
     if let Some(mark) = symptom {
         let badge = mark.badge_within(right - left);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
-    let place = match copy.is_leader {
-        true => copy.broker.clone(),
-        false => format!("{} · {}", copy.broker, copy.role),
+    let place = match replica.is_leader {
+        true => replica.broker.clone(),
+        false => format!("{} · {}", replica.broker, replica.role),
     };
     // The most urgent text gets its space first. A narrow header keeps only the end of the batch text, which has the
     // bytes per record.
-    let batch = match copy.last_batch.split_once(", ") {
+    let batch = match replica.last_batch.split_once(", ") {
         Some((_, end)) if sheet.is_narrow() => end.to_owned(),
-        _ => copy.last_batch.clone(),
+        _ => replica.last_batch.clone(),
     };
     let notes = [
-        (&copy.next, Ink::Warn),
+        (&replica.next, Ink::Warn),
         (&batch, Ink::Text),
         (&place, Ink::Soft),
-        (&copy.metrics, Ink::Soft),
-        (&copy.size, Ink::Soft),
+        (&replica.metrics, Ink::Soft),
+        (&replica.size, Ink::Soft),
     ];
     let (mut room, gap) = (right - left, 0.8 * font);
     let mut fitting = notes.map(|(text, ink)| {
@@ -94,7 +94,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         left += label.width() + gap;
         shapes.push(label.ink.text(label));
     }
-    if topic.hidden > 0 && topic.copies.last().is_some_and(|last| last.id == copy.id) {
+    if topic.hidden > 0 && topic.replicas.last().is_some_and(|last| last.id == replica.id) {
         let below = log.readers.last().unwrap_or(&log.foot).bottom() + log.line / 2.0 + 2.0;
         let more = counted(topic.hidden as u64, "more partition");
         let whole = text_at(
@@ -107,13 +107,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     sheet.layer(format!("head-{}", log.id), shapes);
 
-    let facts = [&copy.role, &copy.metrics, &copy.size, &copy.last_batch]
+    let facts = [&replica.role, &replica.metrics, &replica.size, &replica.last_batch]
         .into_iter()
         .filter(|fact| !fact.is_empty());
     let facts = Vec::from_iter(facts.map(String::as_str)).join(" · ");
     let mut words = format!(
         "{} P{} on {}: {facts}. {}",
-        topic.name, partition.index, copy.broker, copy.next
+        topic.name, partition.index, replica.broker, replica.next
     );
     words.extend(symptom.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
     if is_first && !topic.policy.is_empty() {
@@ -136,7 +136,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     );
     if topic.is_shown {
         sheet.target(Target::Replica(partition.index, broker), log.lane);
-        if copy.is_read {
+        if replica.is_read {
             sheet.target(Target::Partition(partition.index), log.lane);
         }
     }

@@ -14,7 +14,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let title = text_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
     let mut shapes = symbols::card(frame, false, None);
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
-    let (newest, mut said) = (log.copy.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
+    let (newest, mut said) = (log.replica.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
     let (pitch, height) = (frame.w / newest.len().max(1) as f64, frame.h - 2.9 * log.line);
     for (number, (key, index)) in newest.into_iter().enumerate() {
         let centre = Point::new(
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.push(Ink::Text.text(label.strong().middle().fit(pitch - 4.0)));
         said.push(format!(
             "{name} at offset {}",
-            log.copy.strip.columns[index].offsets.start
+            log.replica.strip.columns[index].offsets.start
         ));
     }
     sheet.layer("latest", shapes);

@@ -8,7 +8,7 @@ use partitura_engine::setup::Setting;
 use partitura_format::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    if log.copy.lifetimes.is_empty() {
+    if log.replica.lifetimes.is_empty() {
         return;
     }
     let (limit, floor, font) = (log.lives.y + 2.0 * log.line, log.lives.bottom() - 2.0, sheet.font);
@@ -20,7 +20,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     ];
     let mut taken: Vec<Rect> = Vec::new();
     for (index, lifetime) in log
-        .copy
+        .replica
         .lifetimes
         .iter()
         .enumerate()
@@ -72,7 +72,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         sheet.keep_clear(bar);
         let words = format!(
             "The timestamp of offset {} {said}.",
-            log.copy.strip.columns[index].offsets.start
+            log.replica.strip.columns[index].offsets.start
         );
         sheet.thing(format!("life-{}-{index}", log.id), bar, words, Click::NOTHING);
     }

@@ -27,7 +27,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         &shown.palette,
         &shown.pointed,
         &shown.symptoms,
-        sheet.request.choices.copy,
+        sheet.request.choices.replica,
     )
     .with_details(shown.details)
     .with_intended(shown.intended)
@@ -35,7 +35,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     if sheet.playback.is_asking() {
         scene = scene.without_answers();
     }
-    if scene.topics.iter().all(|topic| topic.copies.is_empty()) {
+    if scene.topics.iter().all(|topic| topic.replicas.is_empty()) {
         return sheet.nothing_to_show("The topic does not exist.");
     }
     let (writers, (width, height)) = (writers(sheet.world), sheet.size);

@@ -19,7 +19,7 @@ const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
 /// One replica's log with the bounds of all its parts on screen.
 pub(super) struct PlacedLog<'s> {
     pub(super) topic: &'s Topic,
-    pub(super) copy: &'s ReplicaLog,
+    pub(super) replica: &'s ReplicaLog,
     /// The id of the log in the drawing, from its topic, partition and broker: `orders-0-B3`.
     pub(super) id: String,
     /// The height of a line of text.
@@ -60,7 +60,7 @@ impl PlacedLog<'_> {
 
     /// The index of the column border after the log's last entry.
     pub(super) fn end(&self) -> usize {
-        self.copy.strip.border(u64::MAX)
+        self.replica.strip.border(u64::MAX)
     }
 
     /// The free area at the right end of the lane, where new records enter.
@@ -128,11 +128,11 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) ->
 }
 
 fn slots(topic: &Topic) -> usize {
-    let has_widths = topic.copies.iter().any(|copy| !copy.widths.is_empty());
+    let has_widths = topic.replicas.iter().any(|replica| !replica.widths.is_empty());
     let longest = topic
-        .copies
+        .replicas
         .iter()
-        .map(|copy| copy.strip.columns.len())
+        .map(|replica| replica.strip.columns.len())
         .max()
         .unwrap_or(0);
     SLOTS
@@ -146,11 +146,11 @@ fn slots(topic: &Topic) -> usize {
 fn has_latest(scene: &LogScene) -> bool {
     const MAX_KEYS: usize = 8;
     let [topic] = &scene.topics[..] else { return false };
-    let [copy] = &topic.copies[..] else { return false };
+    let [replica] = &topic.replicas[..] else { return false };
     topic.is_table
         && !topic.has_transactions
-        && copy.readers.is_empty()
-        && copy
+        && replica.readers.is_empty()
+        && replica
             .strip
             .newest_of_each_key()
             .is_some_and(|newest| newest.len() <= MAX_KEYS)
@@ -171,37 +171,42 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
         } else {
             pad
         };
-        for (index, copy) in topic.copies.iter().enumerate() {
+        for (index, replica) in topic.replicas.iter().enumerate() {
             row(if logs.is_empty() { 0.0 } else { scale.gap });
             let (policy, head) = ((has_policy && index == 0).then(|| row(line)), row(line + 0.5 * pad));
-            let lives = row(if copy.lifetimes.is_empty() {
+            let lives = row(if replica.lifetimes.is_empty() {
                 0.0
             } else {
                 LIFE * tile + 2.0 * line
             });
-            let levels = copy.brackets.iter().map(|bracket| bracket.level + 1).max().unwrap_or(1);
+            let levels = replica
+                .brackets
+                .iter()
+                .map(|bracket| bracket.level + 1)
+                .max()
+                .unwrap_or(1);
             let brackets = row(match topic.has_transactions {
                 true => levels as f64 * (line + 0.4 * pad),
-                false if copy.last_batch.is_empty() => 0.0,
+                false if replica.last_batch.is_empty() => 0.0,
                 false => 4.0 + 0.5 * pad,
             });
             let above = pad + if scale.has_segments { line } else { 0.0 };
             let lane = row(above + tile + 0.85 * line + 0.9 * pad);
             let tiles = Rect::new(lane.x + pad, lane.y + above, lane.w - pad - inlet, tile);
             let pitch = tiles.w / slots(topic) as f64;
-            let ends = (0..copy.strip.columns.len()).scan(tiles.x, |x, column| {
-                *x += pitch * copy.widths.get(column).unwrap_or(&1.0);
+            let ends = (0..replica.strip.columns.len()).scan(tiles.x, |x, column| {
+                *x += pitch * replica.widths.get(column).unwrap_or(&1.0);
                 Some(*x)
             });
-            let foot = row(if scale.has_feet && topic.has_transactions && copy.is_read {
+            let foot = row(if scale.has_feet && topic.has_transactions && replica.is_read {
                 0.9 * line
             } else {
                 0.0
             });
             logs.push(PlacedLog {
                 topic,
-                copy,
-                id: format!("{}-{}-B{}", topic.name, copy.id.0.index, copy.id.1.0),
+                replica,
+                id: format!("{}-{}-B{}", topic.name, replica.id.0.index, replica.id.1.0),
                 line,
                 policy,
                 head,
@@ -210,7 +215,7 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
                 lane,
                 tiles,
                 foot,
-                readers: copy
+                readers: replica
                     .readers
                     .iter()
                     .map(|_| row((READER * tile).clamp(16.0, 76.0) + line))

@@ -11,7 +11,7 @@ use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile,
 use partitura_lesson::IntendedSymptom;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    for (reader, row) in log.copy.readers.iter().zip(&log.readers) {
+    for (reader, row) in log.replica.readers.iter().zip(&log.readers) {
         let way = Rect {
             h: row.h - log.line,
             ..*row
@@ -53,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             ..way
         });
         let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
-        if is_shown && log.copy.id.0.index == 0 {
+        if is_shown && log.replica.id.0.index == 0 {
             sheet.target(Target::Group, symbol);
         }
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
@@ -76,7 +76,7 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
         .iter()
         .any(|count| count.fault == Some(IntendedSymptom::Skipped));
     let (mut tiles, mut shapes) = (Vec::new(), Vec::new());
-    for (index, column) in log.copy.strip.columns.iter().enumerate().take(reader.reach) {
+    for (index, column) in log.replica.strip.columns.iter().enumerate().take(reader.reach) {
         let side = (0.62 * way.h).min(log.tile(index).w);
         let rect = around(
             Point::new(log.tile(index).centre().x, way.centre().y + 0.05 * way.h),

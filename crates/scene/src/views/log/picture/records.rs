@@ -11,7 +11,7 @@ use partitura_format::grouped;
 
 /// The tile of a column that has a record.
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> Option<Tile> {
-    let (copy, column) = (log.copy, &log.copy.strip.columns[index]);
+    let (replica, column) = (log.replica, &log.replica.strip.columns[index]);
     let ColumnContent::Record {
         id,
         key,
@@ -22,19 +22,19 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
     else {
         return None;
     };
-    let look = match copy.outcomes[index] {
+    let look = match replica.outcomes[index] {
         _ if *is_tombstone => RecordLook::Tombstone,
         Some(Outcome::Aborted) => RecordLook::Void,
         Some(Outcome::Open | Outcome::Decided) => RecordLook::Uncommitted,
-        _ if copy.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
+        _ if replica.lines[1].is_some_and(|border| index >= border) => RecordLook::Uncommitted,
         _ => RecordLook::Plain,
     };
     // A record can be in several topics and replicas, and twice in one log.
-    let log_number = (copy.id.0.topic.0 % 8) << 5 | u16::from(copy.id.1.0 % 32);
+    let log_number = (replica.id.0.topic.0 % 8) << 5 | u16::from(replica.id.1.0 % 32);
     let tile = sheet
         .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
         .looking(look);
-    let tile = if copy.is_down { tile.quiet_if(true) } else { tile };
+    let tile = if replica.is_down { tile.quiet_if(true) } else { tile };
     Some(match value {
         Some(value) if key.letters.is_empty() => tile.reading(value),
         Some(value) => tile.reading(&format!("{}: {value}", key.letters)),
@@ -43,14 +43,14 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, index: usize, rect: Rect) -> 
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (copy, mut shapes, mut tiles) = (log.copy, Vec::new(), Vec::new());
-    let is_busy = copy
+    let (replica, mut shapes, mut tiles) = (log.replica, Vec::new(), Vec::new());
+    let is_busy = replica
         .strip
         .columns
         .iter()
         .any(|column| column.content == ColumnContent::More);
     let (mut taken, size) = (f64::MIN, (sheet.font - 1.0).min(0.8 * log.line));
-    for (index, column) in copy
+    for (index, column) in replica
         .strip
         .columns
         .iter()
@@ -60,12 +60,12 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let rect = log.tile(index);
         let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
         match (&column.content, tile(sheet, log, index, rect)) {
-            _ if copy.strip.is_freed(index) && column.content != ColumnContent::More => {
+            _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
                 shapes.push(symbols::empty_places([rect], Ink::Edge));
             }
             // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
-            (_, Some(tile)) if copy.is_leader => sheet.record(tile.along([log.inlet().centre()])),
+            (_, Some(tile)) if replica.is_leader => sheet.record(tile.along([log.inlet().centre()])),
             (_, Some(tile)) => sheet.record(tile.without_name()),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(symbols::tick_symbol(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
@@ -104,15 +104,15 @@ fn number(column: &StripColumn) -> String {
 
 /// Gives a column its tooltip, and lets a step mark it.
 fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
-    let (copy, column) = (log.copy, &log.copy.strip.columns[place]);
+    let (replica, column) = (log.replica, &log.replica.strip.columns[place]);
     let (what, click) = match &column.content {
         ColumnContent::Record {
             id, text, is_tombstone, ..
         } => {
             let kind = is_tombstone
                 .then_some("tombstone")
-                .or(copy.strip.is_freed(place).then_some("only in the remote store"))
-                .or(copy.outcomes[place].map(Outcome::words));
+                .or(replica.strip.is_freed(place).then_some("only in the remote store"))
+                .or(replica.outcomes[place].map(Outcome::words));
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {
                 Click::on(Target::Record(*id))
@@ -135,8 +135,8 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
     };
     sheet.thing(format!("entry-{}-{place}", log.id), rect, words, click);
-    if log.topic.is_shown && copy.is_read {
-        let (pointed, index) = (sheet.shown.pointed.clone(), copy.id.0.index);
+    if log.topic.is_shown && replica.is_read {
+        let (pointed, index) = (sheet.shown.pointed.clone(), replica.id.0.index);
         let is_here =
             |target: &Target| matches!(target, Target::Offset(of, at) if *of == index && column.offsets.contains(at));
         let own = pointed

@@ -6,20 +6,27 @@ use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, Point, Rect, Shape, symbols, text_at};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
-    let copy = log.copy;
-    let mut shapes = if copy.is_down {
+    let replica = log.replica;
+    let mut shapes = if replica.is_down {
         symbols::card(log.lane, true, None)
     } else {
         symbols::lane(
             log.lane,
-            copy.store
+            replica
+                .store
                 .as_ref()
                 .and_then(|store| store.symptom.as_ref())
                 .map(|_| Ink::Bad),
         )
     };
     let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
-    for (frame, (state, words)) in copy.strip.frames.iter().zip(&copy.states).filter(|_| has_segments) {
+    for (frame, (state, words)) in replica
+        .strip
+        .frames
+        .iter()
+        .zip(&replica.states)
+        .filter(|_| has_segments)
+    {
         let rect = log.span(frame.columns.clone(), log.lane.inset(rim));
         shapes.extend(segment(
             Rect {
@@ -31,10 +38,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
             sheet.font,
         ));
     }
-    if let Some(store) = &copy.store {
+    if let Some(store) = &replica.store {
         shapes.extend(super::store::symbols_in_lane(log, store, sheet.font));
     }
-    if log.topic.has_producers && copy.is_leader {
+    if log.topic.has_producers && replica.is_leader {
         let inlet = log.inlet();
         shapes.extend(symbols::producer(
             inlet.centre(),

@@ -17,12 +17,17 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
         right -= badge.width();
         shapes.extend(badge.shapes(Point::new(right, y)));
     }
-    let size = text_at(left, y, font, &log.copy.size);
+    let size = text_at(left, y, font, &log.replica.size);
     shapes.extend((size.bounds().right() < right).then(|| Ink::Soft.text(size)));
     sheet.layer(format!("head-{}", log.id), shapes);
-    let offsets = log.copy.strip.frames.iter().filter(|frame| !frame.segments.is_empty());
+    let offsets = log
+        .replica
+        .strip
+        .frames
+        .iter()
+        .filter(|frame| !frame.segments.is_empty());
     let segments = partitura_format::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
-    let mut words = format!("The remote store has {segments} of P{}.", log.copy.id.0.index);
+    let mut words = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
     words.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
     sheet.say(words.clone());
     sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
@@ -39,7 +44,7 @@ pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> V
         shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
     }
     if store.symptom.is_some() {
-        let room = log.lane.right() - log.border(log.copy.strip.columns.len());
+        let room = log.lane.right() - log.border(log.replica.strip.columns.len());
         let radius = (0.4 * room).min(0.4 * log.tiles.h).min(28.0);
         shapes.extend(symbols::no_entry_symbol(
             Point::new(log.lane.right() - 1.25 * radius, log.tiles.centre().y),

@@ -31,9 +31,14 @@ fn bracket(rect: Rect, is_open: bool) -> PathData {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let (copy, row, mut shapes) = (log.copy, log.brackets, Vec::new());
-    let levels = copy.brackets.iter().map(|bracket| bracket.level + 1).max().unwrap_or(1) as f64;
-    for one in copy.brackets.iter().filter(|_| row.h > 0.0) {
+    let (replica, row, mut shapes) = (log.replica, log.brackets, Vec::new());
+    let levels = replica
+        .brackets
+        .iter()
+        .map(|bracket| bracket.level + 1)
+        .max()
+        .unwrap_or(1) as f64;
+    for one in replica.brackets.iter().filter(|_| row.h > 0.0) {
         let h = row.h / levels;
         let level = Rect {
             y: row.bottom() - h * (one.level + 1) as f64,
@@ -54,9 +59,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.extend((label.width() <= room).then(|| ink.text(label)));
         sheet.keep_clear(Rect { h: 3.0, ..rect });
     }
-    if !copy.last_batch.is_empty() && !log.topic.has_transactions {
+    if !replica.last_batch.is_empty() && !log.topic.has_transactions {
         let one = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
-        shapes.extend(copy.strip.batches().into_iter().map(one));
+        shapes.extend(replica.strip.batches().into_iter().map(one));
     }
     sheet.layer(format!("brackets-{}", log.id), shapes);
 }

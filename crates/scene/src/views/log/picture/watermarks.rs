@@ -16,7 +16,7 @@ pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let ([stable, committed], mut shapes) = (log.copy.lines, Vec::new());
+    let ([stable, committed], mut shapes) = (log.replica.lines, Vec::new());
     let row = log.lane.union(&log.foot);
     shapes.extend(
         stable
@@ -39,10 +39,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             label(x - 5.0).end()
         }));
     }
-    if log.topic.is_shown && log.copy.is_read {
+    if log.topic.is_shown && log.replica.is_read {
         let x = log.border(committed.unwrap_or(log.end()));
         sheet.target(
-            Target::HighWatermark(log.copy.id.0.index),
+            Target::HighWatermark(log.replica.id.0.index),
             Rect::new(x - 3.0, row.y, 6.0, row.h),
         );
     }

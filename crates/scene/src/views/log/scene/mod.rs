@@ -59,7 +59,7 @@ pub(crate) struct Topic {
     pub(crate) is_table: bool,
     /// The logs to draw: each partition's leader, the followers that are opened or pointed at, and the remote store of
     /// a tiered topic.
-    pub(crate) copies: Vec<ReplicaLog>,
+    pub(crate) replicas: Vec<ReplicaLog>,
     /// The marks for the current symptoms, beside the title and on the partitions.
     pub(crate) marks: TopicMarks,
     /// Number of partitions for which there is no space.
@@ -159,9 +159,9 @@ impl LogScene {
     /// Returns the scene without the red marking of the symptoms that the lesson intends.
     #[must_use]
     pub(crate) fn with_intended(mut self, intended: IntendedSymptoms) -> Self {
-        let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);
-        for count in copies
-            .flat_map(|copy| &mut copy.readers)
+        let replicas = self.topics.iter_mut().flat_map(|topic| &mut topic.replicas);
+        for count in replicas
+            .flat_map(|replica| &mut replica.readers)
             .flat_map(|reader| &mut reader.counts)
         {
             count.fault = count.fault.filter(|symptom| !intended.has(*symptom));
@@ -174,7 +174,7 @@ impl LogScene {
         for topic in &mut self.topics {
             let other = shown.world().topics().find(|other| other.topic().name == topic.name);
             let symptoms = symptoms_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
-            topic.marks = TopicMarks::new(&symptoms, topic.copies.iter().map(|copy| copy.id.0.index));
+            topic.marks = TopicMarks::new(&symptoms, topic.replicas.iter().map(|replica| replica.id.0.index));
         }
         self
     }
@@ -187,21 +187,21 @@ impl LogScene {
         let busy = self
             .topics
             .iter()
-            .flat_map(|topic| &topic.copies)
-            .filter(|copy| !copy.last_batch.is_empty());
+            .flat_map(|topic| &topic.replicas)
+            .filter(|replica| !replica.last_batch.is_empty());
         let largest = busy
-            .flat_map(|copy| &copy.strip.columns)
+            .flat_map(|replica| &replica.strip.columns)
             .filter_map(|column| column.bytes)
             .max();
-        for copy in self.topics.iter_mut().flat_map(|topic| &mut topic.copies) {
+        for replica in self.topics.iter_mut().flat_map(|topic| &mut topic.replicas) {
             if !details.has(Detail::Offsets) {
-                copy.metrics.clear();
+                replica.metrics.clear();
             }
             if !details.has(Detail::Lag) && !details.has(Detail::Commits) {
-                copy.readers.iter_mut().for_each(|reader| reader.metrics.clear());
+                replica.readers.iter_mut().for_each(|reader| reader.metrics.clear());
             }
             // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
-            let is_unusual = copy
+            let is_unusual = replica
                 .lifetimes
                 .iter()
                 .flatten()
@@ -210,14 +210,14 @@ impl LogScene {
                 .chosen()
                 .map_or(is_unusual, |details| details.has(Detail::Timestamps))
             {
-                copy.lifetimes.clear();
+                replica.lifetimes.clear();
             }
             if !details.has(Detail::Bytes) {
-                (copy.size, copy.last_batch) = Default::default();
+                (replica.size, replica.last_batch) = Default::default();
             }
-            if let Some(largest) = largest.filter(|_| !copy.last_batch.is_empty()) {
+            if let Some(largest) = largest.filter(|_| !replica.last_batch.is_empty()) {
                 let width = |bytes: u32| f64::from(bytes) / f64::from(largest.max(1));
-                copy.widths = copy
+                replica.widths = replica
                     .strip
                     .columns
                     .iter()
@@ -232,12 +232,18 @@ impl LogScene {
     pub(crate) fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
             topic.policy.clear();
-            for copy in &mut topic.copies {
-                (copy.metrics, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
-                for reader in &mut copy.readers {
+            for replica in &mut topic.replicas {
+                (
+                    replica.metrics,
+                    replica.size,
+                    replica.next,
+                    replica.last_batch,
+                    replica.widths,
+                ) = Default::default();
+                for reader in &mut replica.readers {
                     (reader.metrics, reader.counts) = Default::default();
                 }
-                let closed = copy
+                let closed = replica
                     .states
                     .iter_mut()
                     .filter(|(state, _)| matches!(state, SegmentState::Closed(_)));
@@ -265,7 +271,7 @@ impl TopicFacts<'_> {
         if partitions.len() > PARTITIONS {
             sort_by_cached_key(&mut partitions, |partition| rank(partition, symptoms));
         }
-        let (mut copies, mut hidden) = (Vec::new(), 0);
+        let (mut replicas, mut hidden) = (Vec::new(), 0);
         for (index, (partition, topic)) in partitions
             .into_iter()
             .zip(self.world.topic_id().into_iter().cycle())
@@ -289,11 +295,11 @@ impl TopicFacts<'_> {
                 .copied()
                 .filter(|broker| Some(*broker) == first || is_wanted(broker));
             if let Some(first) = first.filter(|_| self.is_tiered(id)) {
-                copies.push(store::copy(self.world.world(), id, first, &|record| {
+                replicas.push(store::remote_log(self.world.world(), id, first, &|record| {
                     self.describe(record)
                 }));
             }
-            copies.extend(brokers.filter_map(|broker| self.copy((id, broker), Some(broker) == first)));
+            replicas.extend(brokers.filter_map(|broker| self.replica_log((id, broker), Some(broker) == first)));
         }
         let config = self
             .world
@@ -305,7 +311,7 @@ impl TopicFacts<'_> {
             policy: policy(config),
             is_usual: *config == LogConfig::default(),
             is_table: config.cleanup.compact && *self.world.key_rule() == KeyRule::Subject,
-            copies,
+            replicas,
             marks: TopicMarks::default(),
             hidden,
             has_transactions: is_written_in_transactions(self.world),
@@ -325,7 +331,7 @@ impl TopicFacts<'_> {
         describe(record, self.palette, value)
     }
 
-    fn copy(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
+    fn replica_log(&self, (id, broker): OpenedReplica, is_read: bool) -> Option<ReplicaLog> {
         // If the disk of a tiered partition is lost, an empty lane is drawn below the remote store.
         let (world, empty) = (self.world, (is_read && self.is_tiered(id)).then(Replica::default));
         let replica = world.replica_at(broker, id).or(empty.as_ref())?;

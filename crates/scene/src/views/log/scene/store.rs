@@ -20,7 +20,7 @@ pub(crate) struct StoreRow {
 }
 
 /// Builds the row of a partition's remote segments. `reader` is the broker that would read from the store.
-pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> ReplicaLog {
+pub(super) fn remote_log(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> ReplicaLog {
     let store = world.remote_store();
     let strip = LogStrip::from_store(store.segments(id), describe);
     let state = |frame: &SegmentFrame| match frame.segments.len() {

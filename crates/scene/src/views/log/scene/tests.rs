@@ -35,7 +35,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
 }
 
 /// A strip as text: each frame with its state and its columns.
-fn drawn(copy: &ReplicaLog) -> String {
+fn drawn(replica: &ReplicaLog) -> String {
     let symbol = |column: &StripColumn| match &column.content {
         ColumnContent::Record {
             key,
@@ -48,15 +48,20 @@ fn drawn(copy: &ReplicaLog) -> String {
         ColumnContent::More => "…".to_owned(),
         ColumnContent::Nothing => String::new(),
     };
-    let frames = copy.strip.frames.iter().zip(&copy.states).map(|(frame, (_, state))| {
-        format!(
-            "[{state}: {}]",
-            copy.strip.columns[frame.columns.clone()]
-                .iter()
-                .map(symbol)
-                .collect::<String>()
-        )
-    });
+    let frames = replica
+        .strip
+        .frames
+        .iter()
+        .zip(&replica.states)
+        .map(|(frame, (_, state))| {
+            format!(
+                "[{state}: {}]",
+                replica.strip.columns[frame.columns.clone()]
+                    .iter()
+                    .map(symbol)
+                    .collect::<String>()
+            )
+        });
     frames.collect()
 }
 
@@ -69,7 +74,7 @@ fn of_many_partitions_the_worst_comes_first() {
         partitura_engine::base::murmur2::partition_of("ad-1", 24),
     );
     assert!(hot >= 8);
-    assert_eq!((topic.copies[0].id.0.index, topic.hidden), (hot, 16));
+    assert_eq!((topic.replicas[0].id.0.index, topic.hidden), (hot, 16));
 }
 
 #[test]
@@ -79,7 +84,7 @@ fn a_record_has_its_value() {
         ColumnContent::Record { value, .. } => value.clone(),
         _ => None,
     };
-    let values: Vec<String> = scene.topics[0].copies[0]
+    let values: Vec<String> = scene.topics[0].replicas[0]
         .strip
         .columns
         .iter()
@@ -97,27 +102,27 @@ fn a_segment_says_when_it_goes() {
         "A segment is deleted 10 s after its youngest record."
     );
     assert_eq!(
-        drawn(&scene.topics[0].copies[0]),
+        drawn(&scene.topics[0].replicas[0]),
         "[4 s left: HSHC][8 s left: SHHH][active: SH]"
     );
-    let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
-    assert_eq!(copy.next, "In 1 s, retention deletes everything before offset 4.");
-    let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
+    let replica = &at(&mut run, 16_500, None).topics[0].replicas[0];
+    assert_eq!(replica.next, "In 1 s, retention deletes everything before offset 4.");
+    let replica = &at(&mut run, 17_500, None).topics[0].replicas[0];
     assert!(
-        drawn(copy).starts_with("[deleted: _][3 s left: SHHH]"),
+        drawn(replica).starts_with("[deleted: _][3 s left: SHHH]"),
         "{}",
-        drawn(copy)
+        drawn(replica)
     );
 }
 
 #[test]
 fn compaction_leaves_gaps_and_a_tombstone() {
     let mut run = run("user-profiles", &[]);
-    let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
-    assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
-    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2 s.");
+    let replica = &at(&mut run, 18_000, None).topics[0].replicas[0];
+    assert_eq!(drawn(replica), "[dirty: ABACAB][active: C]");
+    assert_eq!(replica.next, "100 % dirty: the cleaner starts in 2 s.");
     assert_eq!(
-        drawn(&at(&mut run, 33_000, None).topics[0].copies[0]),
+        drawn(&at(&mut run, 33_000, None).topics[0].replicas[0]),
         "[clean: ____A_Cb][active: A]"
     );
 }
@@ -126,7 +131,7 @@ fn compaction_leaves_gaps_and_a_tombstone() {
 fn an_opened_follower_is_shown_with_its_files() {
     let mut run = run("user-profiles", &[]);
     let scene = at(&mut run, 33_000, Some(3));
-    let [down, leader] = &scene.topics[0].copies[..] else {
+    let [down, leader] = &scene.topics[0].replicas[..] else {
         panic!("two copies")
     };
     assert_eq!(
@@ -141,15 +146,15 @@ fn an_opened_follower_is_shown_with_its_files() {
 #[test]
 fn the_two_isolation_levels_get_different_records() {
     let scene = at(&mut run("topic-to-topic", &[]), 22_000, None);
-    let copy = &scene.topics[1].copies[0];
-    assert_eq!(drawn(copy), "[active: A✓B✕B✓]");
-    let brackets: Vec<_> = copy
+    let replica = &scene.topics[1].replicas[0];
+    assert_eq!(drawn(replica), "[active: A✓B✕B✓]");
+    let brackets: Vec<_> = replica
         .brackets
         .iter()
         .map(|one| (one.columns.clone(), one.outcome.words()))
         .collect();
     assert_eq!(brackets, [(0..2, "committed"), (2..4, "aborted"), (4..6, "committed")]);
-    let got: Vec<_> = copy
+    let got: Vec<_> = replica
         .readers
         .iter()
         .map(|one| {
@@ -171,7 +176,7 @@ fn the_two_isolation_levels_get_different_records() {
             )
         ]
     );
-    let again = &scene.topics[0].copies[0].readers[0].counts[0];
+    let again = &scene.topics[0].replicas[0].readers[0].counts[0];
     assert_eq!((&*again.words, again.fault), ("1 processed again after an abort", None));
 }
 
@@ -198,14 +203,14 @@ fn each_step_is_legible() {
 fn an_open_transaction_lies_over_the_later_ones() {
     let mut run = run("open-transaction", &[]);
     let scene = at(&mut run, 16_000, None);
-    let copy = &scene.topics[1].copies[0];
-    let brackets: Vec<_> = copy
+    let replica = &scene.topics[1].replicas[0];
+    let brackets: Vec<_> = replica
         .brackets
         .iter()
         .map(|one| (one.columns.clone(), one.level))
         .collect();
     assert_eq!(brackets, [(0..2, 0), (2..7, 0), (3..5, 1), (5..7, 1)]);
-    assert_eq!(copy.lines, [Some(2), None]);
+    assert_eq!(replica.lines, [Some(2), None]);
     let open = writers(run.focus())
         .into_iter()
         .find(|one| one.process.is_none())
@@ -217,9 +222,9 @@ fn an_open_transaction_lies_over_the_later_ones() {
 #[test]
 fn a_partition_without_its_marker_says_so() {
     let scene = at(&mut run("bank-transfer", &[]), 21_000, None);
-    let copies = scene.topics[0].copies.iter();
+    let copies = scene.topics[0].replicas.iter();
     let states: Vec<_> = copies
-        .map(|copy| (copy.brackets[1].outcome.words(), copy.is_in_transaction))
+        .map(|replica| (replica.brackets[1].outcome.words(), replica.is_in_transaction))
         .collect();
     assert_eq!(states, [("committed", false), ("waits for its marker", true)]);
 }
@@ -239,14 +244,21 @@ fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
         ];
         let mut run = run("broker-dies", &settings);
         for ms in (0..30_000).step_by(370) {
-            for copy in at(&mut run, ms, Some(3)).topics.iter().flat_map(|topic| &topic.copies) {
-                let columns = &copy.strip.columns;
-                assert!(columns.len() <= COLUMNS, "{policy} at {ms}: {}", drawn(copy));
+            for replica in at(&mut run, ms, Some(3))
+                .topics
+                .iter()
+                .flat_map(|topic| &topic.replicas)
+            {
+                let columns = &replica.strip.columns;
+                assert!(columns.len() <= COLUMNS, "{policy} at {ms}: {}", drawn(replica));
                 let end = columns.iter().fold(0, |next, column| {
-                    assert_eq!(column.offsets.start, next, "{policy} at {ms}: {}", drawn(copy));
+                    assert_eq!(column.offsets.start, next, "{policy} at {ms}: {}", drawn(replica));
                     column.offsets.end
                 });
-                assert_eq!(end, run.world().replica_at(copy.id.1, copy.id.0).unwrap().log().end());
+                assert_eq!(
+                    end,
+                    run.world().replica_at(replica.id.1, replica.id.0).unwrap().log().end()
+                );
             }
         }
     }
@@ -272,10 +284,10 @@ fn the_retention_of_a_topic_is_not_rounded() {
 fn with_bytes_a_compressed_batch_is_narrower() {
     let bytes = ShownDetails::Chosen(partitura_lesson::Details::NONE.with(Detail::Bytes));
     let scene = at(&mut run("compression", &[]), 11_000, None).with_details(bytes);
-    let last = |topic: usize| *scene.topics[topic].copies[0].widths.last().unwrap();
+    let last = |topic: usize| *scene.topics[topic].replicas[0].widths.last().unwrap();
     assert!(last(0) > 0.9 && last(1) > last(0), "a single record grows a little");
     assert!((0.1..0.17).contains(&last(2)), "a seventh, not {}", last(2));
-    assert!(scene.without_answers().topics[2].copies[0].widths.is_empty());
+    assert!(scene.without_answers().topics[2].replicas[0].widths.is_empty());
 }
 
 #[test]
@@ -284,16 +296,18 @@ fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
     let plain = scene
         .clone()
         .with_details(ShownDetails::Chosen(partitura_lesson::Details::NONE));
-    let copy = &plain.topics[0].copies[0];
-    assert!(!plain.has_segments && copy.size.is_empty() && copy.last_batch.is_empty() && copy.widths.is_empty());
+    let replica = &plain.topics[0].replicas[0];
+    assert!(
+        !plain.has_segments && replica.size.is_empty() && replica.last_batch.is_empty() && replica.widths.is_empty()
+    );
     let free = scene.with_details(ShownDetails::Free);
-    assert!(free.has_segments && free.topics[0].copies[0].size.ends_with("kB"));
+    assert!(free.has_segments && free.topics[0].replicas[0].size.ends_with("kB"));
 }
 
 #[test]
 fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
     let scene = at(&mut run("topic-to-topic", &[]), 30_000, None);
-    let metrics = |scene: LogScene| scene.topics[1].copies[0].readers[0].status();
+    let metrics = |scene: LogScene| scene.topics[1].replicas[0].readers[0].status();
     let drawing = |details| scene.clone().with_details(ShownDetails::Chosen(details));
     let lag = partitura_lesson::Details::NONE.with(Detail::Lag);
     assert_eq!(metrics(drawing(lag)), "committed offset 7 · lag 1");
@@ -307,7 +321,7 @@ fn bars_show_the_time_that_timestamps_leave() {
     let mut run = run("wrong-timestamps", &[]);
     let mut bars = |ms| {
         let scene = at(&mut run, ms, None);
-        let bars = scene.topics[0].copies[0].lifetimes.iter().flatten();
+        let bars = scene.topics[0].replicas[0].lifetimes.iter().flatten();
         bars.map(|bar| {
             (
                 (bar.left * 10.0).round() as u8,

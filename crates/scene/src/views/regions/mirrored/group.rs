@@ -65,7 +65,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         return shapes;
     };
     let (own, twice) = (
-        scale.stretch(column.copy_lane, longest),
+        scale.stretch(column.remote_lane, longest),
         column.pair.metrics.processed_twice,
     );
     for (_, lane) in column.logs() {
@@ -94,7 +94,7 @@ fn arrow_ends(column: &Column) -> Option<(Point, Point)> {
     let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
     Some((
         inner_edge(column.source_lane, column.origin(), column.scale.x(at)),
-        inner_edge(column.copy_lane, column.origin().other(), column.scale.x(translated)),
+        inner_edge(column.remote_lane, column.origin().other(), column.scale.x(translated)),
     ))
 }
 
@@ -110,7 +110,7 @@ pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
     let ((from, to), target) = (arrow_ends(column)?, column.origin().other());
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
-    shapes.extend(pointer(column.copy_lane, target, to.x, false));
+    shapes.extend(pointer(column.remote_lane, target, to.x, false));
     let text = if sheet.is_narrow() {
         "translated"
     } else {

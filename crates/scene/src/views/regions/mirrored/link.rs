@@ -33,7 +33,7 @@ pub(super) fn last_batches(log: &Log) -> impl Iterator<Item = (Micros, RecordId)
 /// leaders for a while.
 fn is_open(pair: &LogPair) -> bool {
     let is_led = |log: &RegionLog| !log.is_down && log.topic.leader_of(pair.partition).is_some_and(Replica::is_leader);
-    pair.mirror_runs == Some(true) && is_led(&pair.source) && is_led(&pair.copy)
+    pair.mirror_runs == Some(true) && is_led(&pair.source) && is_led(&pair.remote)
 }
 
 /// Draws the channel from a source log to its remote log. Returns the bounds for MirrorMaker's card, or `None` if no
@@ -55,7 +55,7 @@ pub(super) fn draw_channel(
     captions.avoid(mirror);
     let shapes = if is_open(pair) {
         let from = inner_edge(column.source_lane, origin, x);
-        let to = inner_edge(column.copy_lane, origin.other(), x);
+        let to = inner_edge(column.remote_lane, origin.other(), x);
         let band = around(between(from, to, 0.5), width, from.distance(to));
         if column.scale.tiles().is_empty() {
             // Dots are drawn in front of all layers, so their route skips MirrorMaker's card.
@@ -63,7 +63,7 @@ pub(super) fn draw_channel(
                 Course::Upright(from, outer_edge(mirror, origin, x)),
                 Course::Upright(inner_edge(mirror, origin, x), to),
             ];
-            sheet.stream(&courses, width, last_batches(pair.copy.log));
+            sheet.stream(&courses, width, last_batches(pair.remote.log));
             captions.avoid(band);
         }
         let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];

@@ -56,8 +56,8 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         return;
     }
     let is_lost = pair.source.is_down;
-    let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.copy_lane, offset));
-    let empty = scale.in_bar(column.copy_lane, &tail).into_iter().chain(slots);
+    let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.remote_lane, offset));
+    let empty = scale.in_bar(column.remote_lane, &tail).into_iter().chain(slots);
     let mut shapes = vec![symbols::empty_places(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
     let own = scale.stretch(column.source_lane, &tail);
     let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
@@ -70,13 +70,13 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
             Ink::Bad.stroke(2.5).rect(own, 6.0),
         ]);
         shapes.extend(cross_symbol(symbol, radius, Ink::Bad));
-        let text = format!("{} only in {name}", column.count(pair.metrics.not_copied));
+        let text = format!("{} only in {name}", column.count(pair.metrics.not_mirrored));
         let label = text_at(own.centre().x, 0.0, 1.1 * layout.font, &text).strong().middle();
         let rows = [layout.name_y(origin), layout.gap_y(origin)];
         captions.add_near(Ink::Bad, column.edges(), &label, &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
-    let words = format!("Only {name} has {}.", counted(pair.metrics.not_copied, "record"));
+    let words = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));
     sheet.part(&part_name(origin, "tail"), own, words, Click::NOTHING);
 }
 
@@ -98,29 +98,29 @@ fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
         ];
         let is_new = is_written && last_sent.is_some_and(|entry| offset + 2 >= entry.base_offset);
         let tile = new_tile(sheet, origin, id, false, rect).along(route.into_iter().filter(|_| is_new));
-        let mut copy = copy_tile(sheet, column, offset, &tile);
+        let mut remote = remote_tile(sheet, column, offset, &tile);
         if column.shows_offsets && repeats.iter().any(|stretch| stretch.contains(&offset)) {
-            copy = copy.map(|copy| copy.looking(RecordLook::Again));
+            remote = remote.map(|remote| remote.looking(RecordLook::Again));
         }
         // Only the tile that has travelled furthest shows the record's name.
-        sheet.record(if copy.is_some() { tile.without_name() } else { tile });
-        copy.into_iter().for_each(|copy| sheet.record(copy));
+        sheet.record(if remote.is_some() { tile.without_name() } else { tile });
+        remote.into_iter().for_each(|remote| sheet.record(remote));
     }
 }
 
 /// Returns the tile of a record in the remote log or in flight to it, or `None` if it is neither.
-fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) -> Option<Tile> {
+fn remote_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) -> Option<Tile> {
     let pair = &column.pair;
     let latency_us = pair.source.topic.setup().systems.regions.latency_us;
     let fetched = pair.fetched.as_ref().filter(|(offsets, _)| offsets.contains(&offset));
     let age_us = fetched.map(|(_, age_us)| *age_us);
-    let share = if pair.copy.stored.contains(&offset) {
+    let share = if pair.remote.stored.contains(&offset) {
         1.0
     } else {
         let age_us = age_us.filter(|age_us| *age_us < latency_us + WRITING_US && pair.mirror_runs == Some(true))?;
         (age_us as f64 / latency_us as f64).min(1.0)
     };
-    let (from, place) = (original.rect.centre(), column.scale.tile(column.copy_lane, offset));
+    let (from, place) = (original.rect.centre(), column.scale.tile(column.remote_lane, offset));
     let rect = around(between(from, place.centre(), share), place.w, place.h);
     let has_moved = age_us.is_some_and(|age_us| age_us < latency_us + (RECENT_US * sheet.speed) as Micros);
     let tile = new_tile(sheet, column.origin(), record_of(original)?, true, rect);
@@ -129,12 +129,12 @@ fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) ->
 
 /// Creates the tile of a record. Both regions number the records of a subject from 1, so only a record of east can be
 /// the one that a lesson names.
-fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_copy: bool, rect: Rect) -> Tile {
-    let copy = 2 * origin as u16 + u16::from(is_copy);
+fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_remote: bool, rect: Rect) -> Tile {
+    let instance = 2 * origin as u16 + u16::from(is_remote);
     match origin {
-        Region::East => sheet.tile(id, copy, rect),
+        Region::East => sheet.tile(id, instance, rect),
         Region::West => {
-            Tile::new(tile_id(id, copy), sheet.shown.palette.record_mark(id), rect).quiet_if(sheet.is_quiet(id.0))
+            Tile::new(tile_id(id, instance), sheet.shown.palette.record_mark(id), rect).quiet_if(sheet.is_quiet(id.0))
         }
     }
 }

@@ -30,7 +30,7 @@ struct Column<'w> {
     pair: LogPair<'w>,
     scale: Scale,
     source_lane: Rect,
-    copy_lane: Rect,
+    remote_lane: Rect,
     /// Whether the translated offset and the records processed in both regions are drawn.
     shows_offsets: bool,
 }
@@ -49,7 +49,7 @@ impl<'w> Column<'w> {
             ),
             pair,
             source_lane,
-            copy_lane: layout.lane(origin.other(), origin),
+            remote_lane: layout.lane(origin.other(), origin),
             shows_offsets: is_about_offsets && !sheet.playback.is_asking(),
         }
     }
@@ -61,7 +61,10 @@ impl<'w> Column<'w> {
 
     /// The source log and the remote log, each with its lane.
     fn logs(&self) -> [(&RegionLog<'w>, Rect); 2] {
-        [(&self.pair.source, self.source_lane), (&self.pair.copy, self.copy_lane)]
+        [
+            (&self.pair.source, self.source_lane),
+            (&self.pair.remote, self.remote_lane),
+        ]
     }
 
     /// The column's left and its right edge.
@@ -93,7 +96,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("The topic or its remote topic does not exist now.");
     };
     let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.metrics.written > 0);
-    let shows_west = world.mirror_copy().is_some_and(|copy| copy.topic == sheet.world.topic);
+    let shows_west = world
+        .remote_topic()
+        .is_some_and(|remote| remote.topic == sheet.world.topic);
     let main = if shows_west { Region::West } else { Region::East };
     let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));
     let pairs = [of_east].into_iter().chain(of_west);

@@ -16,7 +16,7 @@ const MAX_STRETCHES: usize = 3;
 /// One partition of a region's topic, and the same partition of its remote topic in the other region.
 pub(super) struct LogPair<'w> {
     pub(super) source: RegionLog<'w>,
-    pub(super) copy: RegionLog<'w>,
+    pub(super) remote: RegionLog<'w>,
     pub(super) partition: u16,
     /// The mirroring metrics of the whole topic, over all partitions.
     pub(super) metrics: Mirrored,
@@ -58,16 +58,16 @@ impl<'w> LogPair<'w> {
     /// Returns the source and remote logs for the records produced in `region`, or `None` until both topics exist.
     pub(super) fn from_world(east: &'w World, region: Region) -> Option<Self> {
         let target = east.region(region.other())?;
-        let (source, copy) = (east.region(region)?.mirrored()?, target.mirror_copy()?);
+        let (source, remote) = (east.region(region)?.mirrored()?, target.remote_topic()?);
         // Show the first partition with records. The one with the most lag would change with each fetch.
-        let logs = source.longest_logs().zip(copy.longest_logs());
-        let logs = (0..).zip(logs.map(|(source, copy)| (source.log(), copy.log())));
-        let (partition, (source_log, copy_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
-        let in_source = |offset| place_in_source(source_log, copy_log, offset);
+        let logs = source.longest_logs().zip(remote.longest_logs());
+        let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
+        let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
+        let in_source = |offset| place_in_source(source_log, remote_log, offset);
         let mirror_runs = target.mirror().map(|_| target.is_there(NodeId::System(System::Mirror)));
         Some(Self {
             source: RegionLog::new(region, source, partition, source_log, |offset| offset)?,
-            copy: RegionLog::new(region.other(), copy, partition, copy_log, in_source)?,
+            remote: RegionLog::new(region.other(), remote, partition, remote_log, in_source)?,
             partition,
             metrics: east.mirrored_from(region)?,
             fetched: last_fetch(source.world(), source.topic_id()?.partition_at(partition)),
@@ -79,21 +79,21 @@ impl<'w> LogPair<'w> {
     pub(super) fn tail(&self) -> Range<Offset> {
         let end = self.source.stored.end;
         // MirrorMaker never copies transaction markers, so a trailing marker does not count.
-        if self.metrics.not_copied == 0 {
+        if self.metrics.not_mirrored == 0 {
             end..end
         } else {
-            self.copy.stored.end..end
+            self.remote.stored.end..end
         }
     }
 
     /// The offset ranges that the group has processed in both regions.
     pub(super) fn repeats(&self) -> Vec<Range<Offset>> {
-        let with_copy = |own: &Range<Offset>| {
+        let overlaps = |own: &Range<Offset>| {
             let (start, end) = (own.start, own.end);
-            let others = self.copy.processed.iter();
+            let others = self.remote.processed.iter();
             others.map(move |other| start.max(other.start)..end.min(other.end))
         };
-        let common = self.source.processed.iter().flat_map(with_copy);
+        let common = self.source.processed.iter().flat_map(overlaps);
         common
             .filter(|stretch| !stretch.is_empty() && self.metrics.processed_twice > 0)
             .collect()
@@ -102,12 +102,12 @@ impl<'w> LogPair<'w> {
     /// Returns the group's offset in the source, and where it would continue or has continued in the remote log, both
     /// as source offsets. Returns `None` without a translated offset, and while both regions read.
     pub(super) fn translation(&self) -> Option<(Offset, Offset)> {
-        let own = self.copy.processed.last();
-        let translated = match (self.copy.is_read, self.source.is_read) {
+        let own = self.remote.processed.last();
+        let translated = match (self.remote.is_read, self.source.is_read) {
             (true, true) => None,
-            (true, false) => own.map(|stretch| stretch.start).or(self.copy.group_at),
+            (true, false) => own.map(|stretch| stretch.start).or(self.remote.group_at),
             (false, _) => self
-                .copy
+                .remote
                 .group_at
                 .filter(|at| own.is_none_or(|stretch| stretch.end != *at)),
         };

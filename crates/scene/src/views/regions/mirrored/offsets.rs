@@ -19,8 +19,8 @@ pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Off
 
 /// Finds the source offset of the record at `offset` in the remote log, or `None` if it is not found. The search relies
 /// on MirrorMaker keeping the record's timestamp.
-fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> {
-    let entry = copy.entries_from(offset).next()?;
+fn offset_in_source(source: &Log, remote: &Log, offset: Offset) -> Option<Offset> {
+    let entry = remote.entries_from(offset).next()?;
     let (place, wanted) = entry.record_at(offset)?;
     let timestamp = entry.batch.create_time_at(place);
     let entries = source.entries_from(source.start());
@@ -32,9 +32,9 @@ fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> 
 
 /// Maps a position in the remote log to one in the source: before the same record, or after the last replicated one.
 /// Returns the source's log start offset if the source no longer has the record.
-pub(super) fn place_in_source(source: &Log, copy: &Log, offset: Offset) -> Offset {
-    let after_previous = || Some(offset_in_source(source, copy, offset.checked_sub(1)?)? + 1);
-    let place = offset_in_source(source, copy, offset).or_else(after_previous);
+pub(super) fn place_in_source(source: &Log, remote: &Log, offset: Offset) -> Offset {
+    let after_previous = || Some(offset_in_source(source, remote, offset.checked_sub(1)?)? + 1);
+    let place = offset_in_source(source, remote, offset).or_else(after_previous);
     place
         .unwrap_or(0)
         .clamp(source.start(), source.end().max(source.start()))

@@ -69,7 +69,7 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
         let course = Course::Arc(out_from, between(out_from, out_to, share), 0.0);
         return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
     }
-    let copied_us = model.round_trips.copied_us(model.partition, own.broker);
+    let copied_us = model.round_trips.replicated_us(model.partition, own.broker);
     let since_us = sheet
         .now
         .saturating_sub(copied_us.filter(|_| own.log.end() >= led.log.end())?);

@@ -98,12 +98,12 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
         let x = lane.x + 3.0 + ((offset - first) as f64 + 0.5) * pitch;
         around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
     };
-    let (copy, leads) = (u16::from(site.broker.0), model.leader == Some(index));
+    let (instance, leads) = (u16::from(site.broker.0), model.leader == Some(index));
     let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MAX_PER_S;
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, index));
     let origin = link.map_or(layout.producer.centre(), |(from, _)| from);
     for (offset, id) in records_in(site.log, first..end) {
-        let tile = sheet.tile(id, copy, slot(offset)).along(is_slow.then_some(origin));
+        let tile = sheet.tile(id, instance, slot(offset)).along(is_slow.then_some(origin));
         sheet.record(if leads { tile } else { tile.without_name() });
     }
     let (Some((records, share)), Some((from, to)), Some(leader)) = (site.incoming, link, model.leader) else {
@@ -112,6 +112,6 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, index: us
     let coming = site.log.end().max(first)..site.log.end() + u64::from(records);
     for (offset, id) in records_in(model.sites[leader].log, coming) {
         let rect = around(between(from, to, share), slot(offset).w, slot(offset).h);
-        sheet.record(sheet.tile(id, copy, rect).along([origin]).without_name());
+        sheet.record(sheet.tile(id, instance, rect).along([origin]).without_name());
     }
 }

@@ -12,7 +12,7 @@ pub struct BrokerReplicas {
     pub is_down: bool,
     /// Whether the broker's process is also a controller (combined mode).
     pub is_controller: bool,
-    copies: [usize; 5],
+    counts: [usize; 5],
 }
 
 impl BrokerReplicas {
@@ -35,7 +35,7 @@ impl BrokerReplicas {
                 .quorum
                 .as_ref()
                 .is_some_and(|quorum| quorum.combined.contains(&id)),
-            copies: [0; 5],
+            counts: [0; 5],
         };
         let mut all: Vec<Self> = brokers.ids.iter().map(broker).collect();
         for topic in state
@@ -57,7 +57,7 @@ impl BrokerReplicas {
                         Some(_) => 2,
                     };
                     if let Ok(index) = brokers.ids.binary_search(replica) {
-                        all[index].copies[kind] += 1;
+                        all[index].counts[kind] += 1;
                     }
                 }
             }
@@ -71,11 +71,11 @@ impl BrokerReplicas {
 
     /// Returns each state in [`BrokerReplicas::KINDS`] with the number of the broker's replicas in it.
     pub fn kinds(&self) -> [(&'static str, usize); 5] {
-        std::array::from_fn(|kind| (Self::KINDS[kind], self.copies[kind]))
+        std::array::from_fn(|kind| (Self::KINDS[kind], self.counts[kind]))
     }
 
     /// The total number of replicas on the broker.
     pub fn total(&self) -> usize {
-        self.copies.iter().sum()
+        self.counts.iter().sum()
     }
 }
