@@ -79,9 +79,9 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
 }
 
 /// Renders a guess as a checkbox. With radio buttons, an arrow key would select one on the way to the next.
-fn guess(class: &'static str, value: &str, words: Html) -> Html {
+fn guess(class: &'static str, value: &str, label: Html) -> Html {
     let field = html! { <input type="checkbox" class={format!("guess-{value}")} value={value.to_owned()} /> };
-    html! { <label {class}>{ field }<span>{ words }</span></label> }
+    html! { <label {class}>{ field }<span>{ label }</span></label> }
 }
 
 fn answers(ask: &Ask, glossary: &Glossary) -> Html {

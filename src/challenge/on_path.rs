@@ -66,6 +66,6 @@ pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
 
 /// Returns the link back to the page that led to the challenge; `None` without a `path`.
 pub(super) fn way_back(path: Option<PathId>) -> Option<Html> {
-    let [_, href, words] = path?.row();
-    Some(html! { <a class="link" {href}>{ words }</a> })
+    let [_, href, label] = path?.row();
+    Some(html! { <a class="link" {href}>{ label }</a> })
 }

@@ -12,7 +12,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
     let sheet = MarkSheet::new(marking);
     let begins_part = |index: usize| index == 0 || sheet.columns[index - 1].part != sheet.columns[index].part;
     let cell = |row: usize, (index, column): (usize, &MarkColumn)| {
-        let (mark, words) = (&column.marks[row], column.words(row));
+        let (mark, description) = (&column.marks[row], column.cell_text(row));
         let content = match mark {
             Mark::Failed(marks) if marks.verdicts[column.place].replay.is_some() => {
                 let (marks, hand_in, id, demand) =
@@ -23,7 +23,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
                     }
                 });
                 button("", "watch")
-                    .label(format!("Play it, {words}"))
+                    .label(format!("Play it, {description}"))
                     .on(watch)
                     .text(mark.sign())
             }
@@ -35,7 +35,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
             Mark::Guess(_) | Mark::Missing | Mark::Waiting => "",
         };
         TableCell::new(content)
-            .title(words)
+            .title(description)
             .class(class)
             .class(begins_part(index).then_some("begins-part"))
     };

@@ -29,7 +29,7 @@ pub fn button(class: impl Into<AttrValue>, test_id: impl Into<AttrValue>) -> But
     }
 }
 
-fn word(is: bool) -> &'static str {
+fn aria_bool(is: bool) -> &'static str {
     if is { "true" } else { "false" }
 }
 
@@ -99,10 +99,10 @@ impl Button {
                 class={self.class}
                 title={self.title}
                 aria-label={self.label}
-                aria-pressed={self.pressed.map(word)}
+                aria-pressed={self.pressed.map(aria_bool)}
                 aria-current={self.current}
                 aria-haspopup={self.menu.then_some("menu")}
-                aria-expanded={self.expanded.map(word)}
+                aria-expanded={self.expanded.map(aria_bool)}
                 data-testid={(!self.test_id.is_empty()).then_some(self.test_id)}
                 data-screen-only={self.screen_only.then_some("")}
                 disabled={self.disabled}

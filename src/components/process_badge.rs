@@ -16,12 +16,12 @@ pub struct ProcessBadgeProps {
 /// A coloured badge that names the state of a process.
 #[partitura_component::component]
 pub fn ProcessBadge(&ProcessBadgeProps { status, detailed }: &ProcessBadgeProps) -> Html {
-    let words = if detailed {
-        status.words()
+    let label = if detailed {
+        status.label()
     } else {
-        status.simple_words()
+        status.simple_label()
     };
-    html! { <span class={classes!("process-badge", status.badge_class())}>{ words }</span> }
+    html! { <span class={classes!("process-badge", status.badge_class())}>{ label }</span> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -15,7 +15,7 @@ use yew::{Callback, Html, classes, html};
 
 /// Renders a badge while the clip is fast-forwarding, or after it has skipped some time.
 pub fn time_symbol(playback: &Playback) -> Html {
-    let (id, words) = match (playback.later().map(Later::words), playback.is_fast_forward()) {
+    let (id, label) = match (playback.later().map(Later::label), playback.is_fast_forward()) {
         (Some(later), _) => ("later", later),
         (None, true) => ("fast-forward", "fast forward".to_owned()),
         (None, false) => return Html::default(),
@@ -23,7 +23,7 @@ pub fn time_symbol(playback: &Playback) -> Html {
     let class = classes!("later", playback.later().is_none().then_some("is-fast"));
     html! {
         <p {class} role="status" data-screen-only="" data-testid={id}>
-            { sign(Icon::FastForward) }<span>{ words }</span>
+            { sign(Icon::FastForward) }<span>{ label }</span>
         </p>
     }
 }
@@ -34,8 +34,8 @@ pub fn time_symbol(playback: &Playback) -> Html {
 fn LineAndMetric() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let playback = &context.read().playback;
-    let words = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ metric(playback) }</> };
-    use_unless_seeking(playback, words)
+    let draw = || html! { <>{ line(playback, &context.shown(Side::Left).symptoms) }{ metric(playback) }</> };
+    use_unless_seeking(playback, draw)
 }
 
 pub fn metric(playback: &Playback) -> Html {

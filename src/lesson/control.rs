@@ -41,13 +41,13 @@ pub fn StepControl() -> Html {
 
 fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
     let (place, last) = (chosen.unwrap_or(0), values.len() - 1);
-    let words = chosen.map_or("–", |index| &values[index].words);
+    let label = chosen.map_or("–", |index| &values[index].label);
     let oninput = on_input.reform(|event: InputEvent| {
         ControlInput::Value(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
     });
     html! {
         <>
-            <p class="control-name" aria-hidden="true">{ name }<b data-testid="control-value">{ words }</b></p>
+            <p class="control-name" aria-hidden="true">{ name }<b data-testid="control-value">{ label }</b></p>
             <input
                 type="range"
                 min="0"
@@ -55,7 +55,7 @@ fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
                 value={place.to_string()}
                 style={format!("--at: {}%", place * 100 / last)}
                 aria-label={name.to_owned()}
-                aria-valuetext={words.to_owned()}
+                aria-valuetext={label.to_owned()}
                 data-testid="control-slider"
                 {oninput}
             />
@@ -68,7 +68,7 @@ fn choice(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
         button("", format!("control-choice-{}", index + 1))
             .pressed(chosen == Some(index))
             .on(on_input.reform(move |_| ControlInput::Value(index)))
-            .text(value.words.clone())
+            .text(value.label.clone())
     };
     html! {
         <>
@@ -135,7 +135,7 @@ fn deed(control: &Control, playback: &Playback) -> Html {
     let value = playback.control_value().and_then(|index| control.values().get(index));
     match (&control.kind, value) {
         (ControlKind::Key(_), _) => html! { "You sent a record with your own key." },
-        (_, Some(value)) => html! { <>{ &control.name }{ ": " }{ &value.words }</> },
+        (_, Some(value)) => html! { <>{ &control.name }{ ": " }{ &value.label }</> },
         (_, None) => html! { { format!("You pressed “{}”.", control.name) } },
     }
 }

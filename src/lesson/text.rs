@@ -96,8 +96,8 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
                 if let Some((place, of)) = place {
                     <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
                     { " · " }
-                } else if let Some([_, href, words]) = path.map(PathId::row) {
-                    <a {href} class="path-place">{ words }</a>
+                } else if let Some([_, href, label]) = path.map(PathId::row) {
+                    <a {href} class="path-place">{ label }</a>
                     { " · " }
                 }
                 if is_summary { { "Summary" } } else { <span>{ format!("Step {} of {count}", number + 1) }</span> }
@@ -112,13 +112,13 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
 /// answer away and distract from the picture.
 fn watching(ask: &Ask, shown: &Shown) -> Html {
     let playback = shown.playback;
-    let words = playback.guess().and_then(|guess| guess.words(ask));
+    let guess_text = playback.guess().and_then(|guess| guess.answer_text(ask));
     html! {
         <>
             <h2 data-testid="watch">{ "Watch the picture" }</h2>
             <p>{ prose(&ask.question, &playback.run().scenario().glossary) }</p>
-            if let Some(words) = words {
-                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
+            if let Some(guess_text) = guess_text {
+                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
             }
             <div class="watching">
                 <progress max="1000" value={playback.clip_permille().to_string()} aria-label="The clip"></progress>
@@ -170,8 +170,8 @@ pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
             <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
             if let Some(verdict) = &verdict {
                 { super::verdict::view(verdict, verdict.right == Some(false), glossary) }
-            } else if let Some(words) = guess.and_then(|(guess, ask)| guess.words(ask)) {
-                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
+            } else if let Some(guess_text) = guess.and_then(|(guess, ask)| guess.answer_text(ask)) {
+                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ guess_text }</strong></p>
             }
             { for step.paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
             if let Some(say) = &step.say {
@@ -214,12 +214,12 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
         button("strong", "next-lesson")
             .on(shown.on_open.reform(move |_| id))
             .text("Next question")
-    } else if let Some([_, href, words]) = shown
+    } else if let Some([_, href, label]) = shown
         .path
         .filter(|path| is_last || *path == PathId::Practice)
         .map(PathId::row)
     {
-        html! { <a class="strong" {href} data-testid="path-result">{ words }</a> }
+        html! { <a class="strong" {href} data-testid="path-result">{ label }</a> }
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {
@@ -249,11 +249,13 @@ pub fn prose(text: &Text, glossary: &Glossary) -> Html {
     // A line can break after a term, as after any button. So a punctuation mark that follows is kept in one span with
     // it.
     let mark_after = |index: usize| match (&text.0[index], text.0.get(index + 1)) {
-        (Span::Term { .. }, Some(Span::Text(words))) if words.starts_with(['.', ',', ':', ';', '?']) => &words[..1],
+        (Span::Term { .. }, Some(Span::Text(content))) if content.starts_with(['.', ',', ':', ';', '?']) => {
+            &content[..1]
+        }
         _ => "",
     };
     let part = |(index, part): (usize, &Span)| match (part, mark_after(index)) {
-        (Span::Text(words), _) if index > 0 => html! { words[mark_after(index - 1).len()..].to_owned() },
+        (Span::Text(content), _) if index > 0 => html! { content[mark_after(index - 1).len()..].to_owned() },
         (_, "") => span(part, glossary),
         (_, mark) => html! { <span class="tied">{ span(part, glossary) }{ mark.to_owned() }</span> },
     };
@@ -272,9 +274,9 @@ fn unbroken(title: &str) -> String {
 
 fn span(span: &Span, glossary: &Glossary) -> Html {
     match span {
-        Span::Text(words) => html! { words.clone() },
+        Span::Text(content) => html! { content.clone() },
         Span::Code(code) => html! { <code>{ code.clone() }</code> },
-        Span::Emphasis(words) => html! { <strong>{ words.clone() }</strong> },
+        Span::Emphasis(content) => html! { <strong>{ content.clone() }</strong> },
         Span::Term { term, shown } => match glossary.get(term) {
             // A static article has no script that could open the tooltip.
             Some(meaning) if cfg!(not(target_arch = "wasm32")) => {

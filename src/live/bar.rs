@@ -37,7 +37,7 @@ pub fn LiveBar() -> Html {
     let problem = differs
         .map(|why| format!("The picture may be wrong: {why}."))
         .or(server.problem.clone());
-    let (state, title, words) = match problem {
+    let (state, title, message) = match problem {
         Some(problem) => ("broken", "Not live", problem),
         None if feed.is_none() => ("connecting", "Connecting", String::new()),
         None if !playback.is_at_present() => ("past", "Earlier", "Your clients carry on.".to_owned()),
@@ -58,7 +58,7 @@ pub fn LiveBar() -> Html {
                 data-agreed-us={feed.and_then(Feed::agreed_us).map(|us| us.to_string())}
             >
                 <b role="status">{ title }</b>
-                <span>{ words }</span>
+                <span>{ message }</span>
                 if undrawn > 0 {
                     <b title="The picture has room for 12 topics and 128 partitions. The result counts them all.">
                         { format!("No room to draw {}.", counted(undrawn as u64, "more topic")) }

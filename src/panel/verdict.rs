@@ -62,8 +62,8 @@ fn topics(topics: &[ExternalTopicReport]) -> Html {
     let rows: Vec<_> = topics.iter().map(row).collect();
     let head = headings([
         "Topic",
-        DeliveryOutcome::Lost.words(),
-        DeliveryOutcome::StoredTwice.words(),
+        DeliveryOutcome::Lost.label(),
+        DeliveryOutcome::StoredTwice.label(),
     ]);
     html! { <DataTable ruled=true class="verdict-topics" {head} {rows} /> }
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub fn prose(text: &str) -> Html {
     let span = |span| match span {
         Span::Code(name) => html! { <code>{ name }</code> },
-        Span::Text(words) | Span::Emphasis(words) | Span::Term { shown: words, .. } => words.into(),
+        Span::Text(shown) | Span::Emphasis(shown) | Span::Term { shown, .. } => shown.into(),
     };
     practice::prose(text).0.into_iter().map(span).collect()
 }

@@ -26,8 +26,8 @@ pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
 }
 
 /// Renders a page heading that takes the initial focus: see [`use_first_focus`].
-pub fn heading(words: impl Into<Html>) -> Html {
-    html! { <Heading>{ words.into() }</Heading> }
+pub fn heading(content: impl Into<Html>) -> Html {
+    html! { <Heading>{ content.into() }</Heading> }
 }
 
 #[partitura_component::component]

@@ -51,7 +51,7 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     let glossary = &scenario.glossary;
     let paragraph = |text: &Text| html! { <p>{ text::prose(text, glossary) }</p> };
     let verdict = step.ask.as_ref().and_then(|ask| playback.guess()?.verdict(ask));
-    let (class, words) = match (open_question(playback), beat, verdict) {
+    let (class, content) = match (open_question(playback), beat, verdict) {
         (Some(ask), ..) => {
             let on_answer = on.reform(|given| Msg::Intent(Intent::Answer(given)));
             ("slide-question", text::question(ask, glossary, &on_answer))
@@ -67,7 +67,7 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
         }
         _ => return Html::default(),
     };
-    html! { <div {class} data-testid={class}>{ words }</div> }
+    html! { <div {class} data-testid={class}>{ content }</div> }
 }
 
 /// Renders the slide's footer: the playback controls and the current step or time. `steps` is the number of steps

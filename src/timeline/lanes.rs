@@ -22,7 +22,7 @@ pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Inte
         html! {
             <li {class} style={format!("--from: {from:.3}%; --until: {until:.3}%")}>
                 { for lane.marks.iter().map(dot) }
-                { back.text(format!("Return to the run {}", lane.words)) }
+                { back.text(format!("Return to the run {}", lane.label)) }
             </li>
         }
     };

@@ -155,7 +155,7 @@ impl Report {
                 "members": loads[0].members,
                 "idle_members": loads[0].idle_members,
                 "lag": loads.iter().filter_map(|load| load.signed_lag()).reduce(i64::saturating_add),
-                "state": loads[0].state_word(),
+                "state": loads[0].state_label(),
                 "worst_partition": loads[0].worst().map(|(index, _)| index),
                 "lag_by_topic": lags,
                 "notes": loads[0].sentences(),

@@ -25,6 +25,7 @@ pub mod load;
 pub mod now;
 mod objection;
 mod partition_list;
+mod phrases;
 pub mod proof;
 pub mod question;
 pub mod read;
@@ -36,7 +37,6 @@ mod session;
 pub mod sizing;
 mod stage;
 pub mod state;
-mod words;
 
 pub use compose::compose_file;
 pub use objection::Objection;

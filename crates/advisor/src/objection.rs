@@ -2,11 +2,11 @@
 
 use crate::cluster::{Client, Cluster, Notation, Role, Settings, Topic};
 use crate::cure::Subject;
+use crate::phrases::and_list;
 use crate::proof::Proof;
 use crate::real_kafka::has_producers;
 use crate::report::{Choices, Report};
 use crate::risk::Risk;
-use crate::words::and_list;
 use partitura_engine::setup::{Scope, Setting, Setup};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -30,7 +30,7 @@ impl Objection {
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
         let report = Report::from_design(design);
         let objection = |risk: &Risk| {
-            let (story, harm) = (risk.rule.story, risk.rule.harm.words);
+            let (story, harm) = (risk.rule.story, risk.rule.harm.phrase);
             let whom = and_list(
                 risk.cases
                     .iter()

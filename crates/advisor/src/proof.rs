@@ -3,11 +3,11 @@
 
 use crate::cluster::{NodeNumber, Notation, Role, Settings};
 use crate::cure::Subject;
+use crate::phrases::count;
 use crate::report::Report;
 use crate::risk::{Case, Check, Moment, Risk, Rule, broker_settings};
 use crate::stage::{Cast, READY_MS, Stage, can_be_reached, leader_first, set_producer};
 use crate::state::{ClusterState, PartitionNow, TopicState};
-use crate::words::count;
 use partitura_format::joined;
 use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
@@ -191,7 +191,7 @@ impl Proof {
             0 => (Standing::Cured, ""),
             _ => (Standing::NotCured, " So the fix is not enough."),
         };
-        let harm = self.rule.harm.words;
+        let harm = self.rule.harm.phrase;
         Ok(Verdict {
             standing,
             harmed,
@@ -350,8 +350,8 @@ impl Pair {
             "{} The left run has your setting, and it {}. The right run has the fix: {}. Both have {played}. This is \
              their end. Drag the timeline back to watch them.",
             rule.story,
-            rule.harm.words,
-            crate::words::and_list(case.cure.changes()),
+            rule.harm.phrase,
+            crate::phrases::and_list(case.cure.changes()),
         );
         let moments_us = [READY_MS, at_ms - 1, until_ms].map(|ms| ms * 1_000);
         Self {

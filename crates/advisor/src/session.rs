@@ -1,9 +1,9 @@
 //! A session of *Your cluster*: everything that the user has pasted and chosen.
 
 use crate::cluster::Cluster;
+use crate::phrases::{and_list, count};
 use crate::read::{Paste, Refusal, read};
 use crate::report::{Choices, Receipt, Report};
-use crate::words::{and_list, count};
 use partitura_format::for_count;
 use std::sync::Arc;
 

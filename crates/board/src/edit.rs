@@ -35,7 +35,7 @@ pub enum Edit {
 
 impl Edit {
     /// Describes the edit as a noun phrase, for the message that begins with *Undone:*.
-    fn words(&self) -> String {
+    fn description(&self) -> String {
         match self {
             Self::Add(id) => format!("the new {} {}", id.kind_label(), id.name),
             Self::Rename(_, name) => format!("the name {name}"),
@@ -88,7 +88,7 @@ impl Edit {
     /// # Errors
     /// Fails if [`Edit::applied_to`] fails.
     pub fn to_intent(&self, plan: &Plan) -> Result<Intent, String> {
-        Ok(Intent::Edit(Box::new(self.applied_to(plan)?), self.words()))
+        Ok(Intent::Edit(Box::new(self.applied_to(plan)?), self.description()))
     }
 }
 

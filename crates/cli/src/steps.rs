@@ -174,9 +174,9 @@ impl Step {
         let row = |broker: &Broker| {
             let fenced = if broker.fenced { "fenced" } else { "unfenced" };
             let coordinates = if broker.coordinates { "coordinator" } else { "" };
-            let words = [broker.process, fenced, &broker.leads.to_string(), coordinates].map(str::to_owned);
+            let cells = [broker.process, fenced, &broker.leads.to_string(), coordinates].map(str::to_owned);
             let mut row = vec![format!("b{}", broker.broker)];
-            row.extend(words);
+            row.extend(cells);
             row
         };
         let rows: Vec<_> = self.brokers.iter().map(row).collect();

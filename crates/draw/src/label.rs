@@ -174,13 +174,13 @@ impl Label {
 }
 
 /// Creates a label in the main text colour that starts at `x`, on the baseline `y`.
-pub fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
+pub fn text_on_baseline(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     Label::new(x, y, size, Ink::Text, text)
 }
 
 /// Creates a label in the main text colour whose lowercase letters are vertically centred on `y`.
 pub fn text_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
-    words(x, y + 0.36 * size, size, text)
+    text_on_baseline(x, y + 0.36 * size, size, text)
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ pub use course::{Course, point_along};
 pub use dot::Dot;
 pub use geometry::{Point, Rect, around, between, on_curve};
 pub use ink::{Ink, Paint};
-pub use label::{Align, Label, text_at, words};
+pub use label::{Align, Label, text_at, text_on_baseline};
 pub use length::px;
 pub use motion::Motion;
 pub use path::PathData;

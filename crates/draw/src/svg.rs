@@ -33,13 +33,13 @@ impl Still {
 pub fn svg_file(pictures: &[Still], theme: Theme) -> String {
     let width = px(pictures.iter().map(|picture| picture.size.0).sum());
     let height = px(pictures.iter().map(|picture| picture.size.1).fold(0.0, f64::max));
-    let words: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
+    let descriptions: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
     let (font, paper) = (escaped(theme.value("--sans")), theme.value(Ink::Paper.token()));
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{font}\" stroke-linecap=\"round\" \
          stroke-linejoin=\"round\">\n<desc>{}</desc>\n<rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>\n",
-        escaped(&words.join(" "))
+        escaped(&descriptions.join(" "))
     );
     let mut left = 0.0;
     for picture in pictures {
@@ -165,7 +165,7 @@ pub fn escaped(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Rect, words};
+    use crate::{Rect, text_on_baseline};
 
     fn picture() -> Still {
         Still {
@@ -175,7 +175,7 @@ mod tests {
                     .stroke(1.5)
                     .dashed()
                     .rect(Rect::new(1.0, 2.04, 30.0, 20.0), 4.0),
-                Ink::Soft.text(words(5.0, 15.0, 12.0, "a < b & \"c\"\u{7}").strong()),
+                Ink::Soft.text(text_on_baseline(5.0, 15.0, 12.0, "a < b & \"c\"\u{7}").strong()),
             ],
             description: "R&D".to_owned(),
         }

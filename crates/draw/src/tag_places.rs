@@ -36,9 +36,9 @@ impl TagPlaces {
 
     /// Positions a callout with the tile's name. Does nothing if the tile has no name.
     pub fn name(&mut self, tile: &mut Tile) {
-        let title = tile.title.as_ref().filter(|title| !title.words.is_empty());
-        if let Some(words) = title.map(|title| title.words.clone()) {
-            self.call_out(tile, words);
+        let title = tile.title.as_ref().filter(|title| !title.text.is_empty());
+        if let Some(text) = title.map(|title| title.text.clone()) {
+            self.call_out(tile, text);
         }
     }
 

@@ -15,9 +15,9 @@ const BASE: &str = "brokers=1 offsets.topic.replication.factor=1 offsets.topic.n
                     start.producers.ms=2000 rate=10 poison=offset:0:3 4@rate:0";
 
 /// Reads `name=value` and `second@action`, with spaces between.
-fn setup(words: &str) -> Result<Setup, String> {
+fn setup(settings: &str) -> Result<Setup, String> {
     let mut setup = Setup::new(7, "orders");
-    for word in BASE.split_whitespace().chain(words.split_whitespace()) {
+    for word in BASE.split_whitespace().chain(settings.split_whitespace()) {
         match (word.split_once('@'), word.split_once('=')) {
             (Some((at, action)), _) => {
                 let at_us = at.parse::<Micros>().unwrap() * SECOND;
@@ -34,8 +34,8 @@ fn setup(words: &str) -> Result<Setup, String> {
     Ok(setup)
 }
 
-fn run(words: &str, until_s: Micros) -> World {
-    let mut world = World::new(&setup(words).unwrap());
+fn run(settings: &str, until_s: Micros) -> World {
+    let mut world = World::new(&setup(settings).unwrap());
     world.run_until(until_s * SECOND);
     world
 }
@@ -133,14 +133,14 @@ fn a_copy_that_is_too_large_stops_its_partition_and_nothing_overtakes_it() {
         "failure.policy=in-place dead.letter.max.message.bytes=200",
         "failure.policy=seek-back dead.letter.max.message.bytes=200",
     ] {
-        let words = format!("start.consumers.ms=5000 retry.delays.ms=100 {limit}");
-        let world = run(&words, 15);
+        let settings = format!("start.consumers.ms=5000 retry.delays.ms=100 {limit}");
+        let world = run(&settings, 15);
         let [sent, lag, failed] = metrics(&world, ["sent", "lag", "failed_copies"]);
         assert!(lag == sent - 3 && failed > 3, "{limit}: {lag} {failed}");
         let names = ["processed", "skipped", "dead_letters", "in_retry", "blocked_by_copy"];
         assert_eq!(metrics(&world, names), [3, 0, 0, 0, 1], "{limit}");
 
-        let mended = run(&format!("{words} 15@poison:none"), 20);
+        let mended = run(&format!("{settings} 15@poison:none"), 20);
         assert_eq!(metrics(&mended, names), [sent, 0, 0, 0, 0], "{limit}");
     }
 }
@@ -190,7 +190,7 @@ fn without_a_dead_letter_topic_the_attempts_start_again() {
 
 #[test]
 fn settings_for_copies_are_refused_without_copies() {
-    for (words, message) in [
+    for (settings, message) in [
         (
             "retry.producer=acks:1",
             "no effect without retry topics or dead letters",
@@ -217,7 +217,7 @@ fn settings_for_copies_are_refused_without_copies() {
             "at most 6 retry topics",
         ),
     ] {
-        let refusal = setup(words).err().unwrap_or_default();
-        assert!(refusal.contains(message), "{words}: {refusal}");
+        let refusal = setup(settings).err().unwrap_or_default();
+        assert!(refusal.contains(message), "{settings}: {refusal}");
     }
 }

@@ -139,7 +139,7 @@ fn records_from_the_future_stay_on_the_disk() {
 
 #[test]
 fn a_setup_that_kafka_refuses_is_refused() {
-    for (setting, words) in [
+    for (setting, expected) in [
         (
             ("remote.log.storage.system.enable", "false"),
             "needs remote.log.storage.system.enable",
@@ -151,6 +151,6 @@ fn a_setup_that_kafka_refuses_is_refused() {
         (("retention.ms", "1000"), "must not be more than retention.ms"),
     ] {
         let message = refusal(&[&TIERED[..], &[setting]].concat(), &[]);
-        assert!(message.contains(words), "{message}");
+        assert!(message.contains(expected), "{message}");
     }
 }

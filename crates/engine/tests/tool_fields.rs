@@ -6,7 +6,7 @@ use partitura_engine::trace::FatalError;
 
 #[test]
 fn an_unknown_field_or_value_is_refused_by_name() {
-    for (action, words) in [
+    for (action, expected) in [
         (
             "console-consumer:g:topic=orders,partition.assignment.strategy=fair",
             "not fair",
@@ -41,7 +41,7 @@ fn an_unknown_field_or_value_is_refused_by_name() {
         let message = refusal(&[], &[(5_000, action)]);
         let (tool, _) = action.split_once(':').unwrap();
         assert!(
-            message.starts_with(tool) && message.contains(words),
+            message.starts_with(tool) && message.contains(expected),
             "{action}: {message}"
         );
     }

@@ -87,7 +87,7 @@ impl Mark {
 impl MarkColumn {
     /// Returns the text of this column's cell in `row`, such as `no answer` or `wrong: …`.
     #[must_use]
-    pub fn words(&self, row: usize) -> String {
+    pub fn cell_text(&self, row: usize) -> String {
         match &self.marks[row] {
             Mark::Missing => "no answer".to_owned(),
             Mark::Waiting => "not played yet".to_owned(),
@@ -273,7 +273,7 @@ impl MarkSheet {
             ];
             start
                 .into_iter()
-                .chain(self.columns.iter().map(|column| column.words(row)))
+                .chain(self.columns.iter().map(|column| column.cell_text(row)))
                 .collect()
         });
         let mut writer = csv::Writer::from_writer(Vec::from("\u{feff}"));

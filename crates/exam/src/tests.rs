@@ -75,7 +75,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     assert!(sheet.rows[0].notes.is_empty());
     assert_eq!(sheet.rows[1].notes, ["The same design for payments as no. 3."]);
     assert!(sheet.rows[3].notes[0].contains("the challenge gives processing.ms"));
-    assert_eq!(sheet.columns[7].words(4), "wrong: auto.offset.reset=latest");
+    assert_eq!(sheet.columns[7].cell_text(4), "wrong: auto.offset.reset=latest");
     assert!(
         sheet
             .csv()

@@ -118,7 +118,7 @@ impl fmt::Display for Text {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for span in &self.0 {
             match span {
-                Span::Text(words) | Span::Code(words) | Span::Emphasis(words) => f.write_str(words)?,
+                Span::Text(text) | Span::Code(text) | Span::Emphasis(text) => f.write_str(text)?,
                 Span::Term { shown, .. } => f.write_str(shown)?,
             }
         }
@@ -203,9 +203,9 @@ impl Parser<'_> {
     }
 
     fn emphasis(&mut self) -> Result<(), TextError> {
-        let words = self.until('*', "emphasis")?;
+        let text = self.until('*', "emphasis")?;
         self.flush();
-        self.spans.push(Span::Emphasis(words));
+        self.spans.push(Span::Emphasis(text));
         Ok(())
     }
 

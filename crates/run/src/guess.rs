@@ -77,7 +77,7 @@ impl Guess {
     }
 
     /// Returns the user's answer as text, or `None` if nothing was answered.
-    pub fn words(&self, ask: &Ask) -> Option<String> {
+    pub fn answer_text(&self, ask: &Ask) -> Option<String> {
         match (self.given, &ask.answers) {
             (Given::Choice(given), Answers::Choices(choices)) => {
                 choices.get(given).map(|choice| choice.answer.to_string())
@@ -119,7 +119,7 @@ impl Guess {
         };
         Some(Verdict {
             right,
-            given: self.words(ask),
+            given: self.answer_text(ask),
             why_not,
             solution,
         })

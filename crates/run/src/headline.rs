@@ -1,6 +1,6 @@
 //! What is happening, in one line above the picture: `Broker 3 crashed`.
 
-use crate::why::{Words, command_words_of, node, sentence, subject};
+use crate::why::{Labels, executed_command_label, node, sentence, subject};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
@@ -57,7 +57,7 @@ impl Headline {
     #[inline(never)]
     pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
         let names = world.names();
-        let (rank, tone, text) = told(event, &Words { names, topic })?;
+        let (rank, tone, text) = told(event, &Labels { names, topic })?;
         Some(Self {
             tone,
             rank,
@@ -77,8 +77,8 @@ impl Headline {
             return None;
         }
         let names = world.names();
-        let in_words = || Self::plain(event, in_words(event, &Words { names, topic }));
-        let mut line = Self::from_event(event, world, topic).unwrap_or_else(in_words);
+        let generic_headline = || Self::plain(event, event_sentence(event, &Labels { names, topic }));
+        let mut line = Self::from_event(event, world, topic).unwrap_or_else(generic_headline);
         line.text = shown.caption.clone().unwrap_or(line.text);
         Some(line)
     }
@@ -117,13 +117,13 @@ impl Headline {
 }
 
 /// Any event as a sentence: `Consumer 2 processed …`.
-fn in_words(event: &Event, words: &Words) -> String {
-    let text = format!("{} {}", subject(event, false, words), sentence(&event.fact, words));
+fn event_sentence(event: &Event, wording: &Labels) -> String {
+    let text = format!("{} {}", subject(event, false, wording), sentence(&event.fact, wording));
     shortened(&capitalised(&text), LONGEST)
 }
 
 /// Returns the rank, tone and text of an event's headline, or `None` if the event is not notable.
-fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
+fn told(event: &Event, wording: &Labels) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if let Fact::RecordSentOn {
         to: Destination::DeadLetters,
@@ -135,11 +135,11 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
     }
     if fact
         .partition()
-        .is_some_and(|partition| Some(partition.topic) != words.topic)
+        .is_some_and(|partition| Some(partition.topic) != wording.topic)
     {
         return None;
     }
-    let who = || capitalised(&words.node(event.node));
+    let who = || capitalised(&wording.node(event.node));
     let of = |index: u16| format!("P{index}");
     // A controller that shares a broker's process goes down with it, so the broker's headline ranks higher.
     let process = if matches!(event.node, NodeId::Controller(_)) {
@@ -158,19 +158,19 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         Fact::LogDirFailed => (
             7,
             HeadlineTone::Bad,
-            format!("The disk of {} is full", words.node(event.node)),
+            format!("The disk of {} is full", wording.node(event.node)),
         ),
         Fact::BrokerStarted | Fact::ConsumerStarted => (process, HeadlineTone::Plain, format!("{} starts", who())),
         Fact::ApplicationStalled => (6, HeadlineTone::Bad, format!("{} hangs", who())),
         Fact::ApplicationCrashed { .. } => (
             6,
             HeadlineTone::Bad,
-            format!("A record crashed {}", words.node(event.node)),
+            format!("A record crashed {}", wording.node(event.node)),
         ),
         Fact::BrokerFenced { broker, .. } => (
             7,
             HeadlineTone::Bad,
-            format!("Broker {} is fenced: out of service", words.names.brokers.of(broker)),
+            format!("Broker {} is fenced: out of service", wording.names.brokers.of(broker)),
         ),
         Fact::LeaderElected { epoch: 0, .. } => return None,
         Fact::LeaderElected {
@@ -178,7 +178,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         } => {
             let text = format!(
                 "Broker {} now leads {}",
-                words.names.brokers.of(leader),
+                wording.names.brokers.of(leader),
                 of(partition.index)
             );
             match how {
@@ -257,7 +257,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
             ..
         } => {
             let name = group.map_or_else(String::new, |group| {
-                format!(" {}", words.names.dictionary.key_text(group))
+                format!(" {}", wording.names.dictionary.key_text(group))
             });
             (
                 3,
@@ -288,7 +288,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
             return None;
         }
         Fact::Commanded(command) => {
-            let text = command_words_of(command, words);
+            let text = executed_command_label(command, wording);
             let begins_with_setting = text.split(' ').next().is_some_and(|word| word.contains(['_', '.']));
             (
                 5,

@@ -55,7 +55,7 @@ pub use plan::{Action, Plan};
 pub use record_name::RecordName;
 pub use side::{On, Side, Sides};
 
-use crate::why::{Words, command_words};
+use crate::why::{Labels, command_label};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
@@ -133,11 +133,11 @@ impl Run {
 
     /// Returns the label of a command on the timeline, such as `crash broker 3`.
     pub fn text_for(&self, command: &Command) -> String {
-        let words = Words {
+        let wording = Labels {
             names: self.world.names(),
             topic: self.focus().topic_id(),
         };
-        command_words(command, &words)
+        command_label(command, &wording)
     }
 
     fn absorb(&mut self, yours: bool) {

@@ -1,7 +1,7 @@
 //! Finds the few metrics that a lesson step is about: those that change during its clip, and did not change like that
 //! before.
 
-use crate::units::{in_words, with_unit};
+use crate::units::{natural_text, with_unit};
 use partitura_engine::observe::{Measure, Unit};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
@@ -72,12 +72,12 @@ impl MeasureChange {
     }
 
     /// Formats the change, such as `0 → 240`.
-    pub fn words(&self) -> String {
-        let words = |value| match Measure::named(&self.name).map_or(Unit::Count, |measure| measure.unit) {
+    pub fn text(&self) -> String {
+        let format_value = |value| match Measure::named(&self.name).map_or(Unit::Count, |measure| measure.unit) {
             unit @ (Unit::Us | Unit::Bytes) => with_unit(value, unit),
-            unit => in_words(value, unit),
+            unit => natural_text(value, unit),
         };
-        format!("{} → {}", words(self.before), words(self.after))
+        format!("{} → {}", format_value(self.before), format_value(self.after))
     }
 }
 

@@ -49,7 +49,7 @@ impl RecordName {
     }
 
     /// Formats the name for display, such as `match-7 #12`.
-    pub fn words(&self) -> String {
+    pub fn label(&self) -> String {
         format!("{} #{}", self.subject, self.sequence)
     }
 }
@@ -65,7 +65,7 @@ mod tests {
             sequence: 12,
         };
         assert_eq!(RecordName::parse(&name.to_link()), Ok(name.clone()));
-        assert_eq!(name.words(), "order:7 #12");
+        assert_eq!(name.label(), "order:7 #12");
         assert!(RecordName::parse("order-7").unwrap_err().contains("match-7:12"));
         assert!(RecordName::parse("order-7:x").is_err());
     }

@@ -17,7 +17,7 @@ pub fn with_unit(reading: u64, unit: Unit) -> String {
 
 /// A value of a measure in its unit, as a person says it: `1 050`, `8.6 s`, `34 %`, `broker 2`.
 #[must_use]
-pub fn in_words(value: u64, unit: Unit) -> String {
+pub fn natural_text(value: u64, unit: Unit) -> String {
     match unit {
         Unit::Broker => format!("broker {value}"),
         Unit::Consumer => format!("consumer {value}"),
@@ -53,12 +53,12 @@ mod tests {
 
     #[test]
     fn a_metric_is_said_as_people_say_it() {
-        assert_eq!(in_words(1050, Unit::Count), "1\u{202f}050");
-        assert_eq!(in_words(162, Unit::Ms), "162 ms");
-        assert_eq!(in_words(8649, Unit::Ms), "8.6 s");
-        assert_eq!(in_words(9950, Unit::Ms), "10.0 s");
-        assert_eq!(in_words(345, Unit::Permille), "35 %");
-        assert_eq!(in_words(2, Unit::Broker), "broker 2");
-        assert_eq!(in_words(0, Unit::Broker), "broker 0");
+        assert_eq!(natural_text(1050, Unit::Count), "1\u{202f}050");
+        assert_eq!(natural_text(162, Unit::Ms), "162 ms");
+        assert_eq!(natural_text(8649, Unit::Ms), "8.6 s");
+        assert_eq!(natural_text(9950, Unit::Ms), "10.0 s");
+        assert_eq!(natural_text(345, Unit::Permille), "35 %");
+        assert_eq!(natural_text(2, Unit::Broker), "broker 2");
+        assert_eq!(natural_text(0, Unit::Broker), "broker 0");
     }
 }

@@ -24,7 +24,7 @@ pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<Still> {
         shown: &ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default()),
         size,
         choices: &Choices::default(),
-        wants_words: true,
+        wants_description: true,
     };
     let drawing = DrawnView::of(ViewId::System)?.draw(request, Motion::default().at(0.0, true, false));
     Some(drawing.still(playback.run()))

@@ -5,20 +5,20 @@ use partitura_format::{grouped, time_up};
 
 /// Formats the time to catch up for a narrow space: `3 s`, `4 min`, `↑`. `None` if there is no lag.
 pub fn short(when: Drains) -> Option<String> {
-    words(when, "", 0)
+    drain_text(when, "", 0)
 }
 
 /// Formats the time to catch up for use beside a lag: `in 3 s`, `grows`. `None` if there is no lag.
 pub fn brief(when: Drains) -> Option<String> {
-    words(when, "in ", 1)
+    drain_text(when, "in ", 1)
 }
 
 /// Formats the time to catch up as a line of its own: `done in 3 s`, `falling behind`. `None` if there is no lag.
 pub fn line(when: Drains) -> Option<String> {
-    words(when, "done in ", 2)
+    drain_text(when, "done in ", 2)
 }
 
-fn words(when: Drains, before: &str, length: usize) -> Option<String> {
+fn drain_text(when: Drains, before: &str, length: usize) -> Option<String> {
     match when {
         Drains::Empty => None,
         Drains::In(us) => Some(format!("{before}{}", time_up(us))),

@@ -80,7 +80,7 @@ fn live() -> String {
             is_preview: true,
             ..Choices::default()
         },
-        wants_words: false,
+        wants_description: false,
     };
     let drawing = DrawnView::of(ViewId::Flow)
         .unwrap()

@@ -238,7 +238,7 @@ mod tests {
     /// The modules of `advisor`, in the same way.
     const ADVISOR: &[&str] = &[
         "cluster",
-        "words",
+        "phrases",
         "client_check",
         "partition_list",
         "state",

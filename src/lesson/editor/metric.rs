@@ -53,7 +53,7 @@ impl StepChanges {
     pub(super) fn view(&self, chosen: &str, on_choose: &Callback<String>) -> Html {
         let choice = |change: &MeasureChange| {
             let name = change.name.clone();
-            let text = html! { <><span>{ name.replace('_', " ") }</span>{ " " }<small>{ change.words() }</small></> };
+            let text = html! { <><span>{ name.replace('_', " ") }</span>{ " " }<small>{ change.text() }</small></> };
             let choice = button("quiet", "").pressed(name == chosen);
             choice.on(on_choose.reform(move |_| name.clone())).html(text)
         };

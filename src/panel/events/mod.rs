@@ -11,7 +11,7 @@ use list::EventList;
 use partitura_engine::base::EventId;
 use partitura_engine::trace::Event;
 use partitura_run::intent::Intent;
-use partitura_scene::panel::about::words;
+use partitura_scene::panel::about::target_name;
 use partitura_scene::panel::events::{EventFilter, Explanation, event_rows, explain, find};
 use partitura_scene::target::Target;
 use std::rc::Rc;
@@ -90,7 +90,7 @@ pub(super) fn EventsPanel() -> Html {
         <EventList
             rows={event_rows(page.panel_run(), state.filter, selected)}
             filter={state.filter}
-            about={selected.map(|target| words(target, &shown.view.broker_ids))}
+            about={selected.map(|target| target_name(target, &shown.view.broker_ids))}
             on_filter={dispatch.reduce_mut_callback_with(|state, filter| state.filter = filter)}
             on_all={context.callback(|context, ()| show_all(context))}
             on_why={context.callback(show_causes_by_id)}

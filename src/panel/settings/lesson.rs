@@ -28,11 +28,11 @@ pub(super) fn section(
             .on(on_press)
             .text(trial.title.clone())
     };
-    let elsewhere = |(selection, words): &(Selection, String)| {
+    let elsewhere = |(selection, label): &(Selection, String)| {
         let selection = selection.clone();
         button("quiet", "")
             .on(on_intent.reform(move |_| Intent::Show(selection.clone())))
-            .text(format!("Show {words}"))
+            .text(format!("Show {label}"))
     };
     html! {
         <div class="setting-group" data-testid="lesson-settings">

@@ -178,7 +178,7 @@ impl SettingRow {
                     { self.slider(ctx, whole_millis(min_us, max_us), whole(shown), |n| n.to_string()) }
                 </>
             },
-            SettingKind::Choice(words) => line(self.choice(ctx, id, words, shown)),
+            SettingKind::Choice(options) => line(self.choice(ctx, id, options, shown)),
             SettingKind::Switch => line(self.choice(ctx, id, &["false", "true"], shown)),
             SettingKind::Distribution => self.distribution(ctx, id, shown, &line),
             // A text value gets a line of its own, because it is useless when cut off.
@@ -208,8 +208,8 @@ impl SettingRow {
             let form = usize::try_from(chosen).ok().and_then(|place| forms.get(place));
             SettingRowMsg::Commit(form.map_or("", |(form, _)| *form).to_owned())
         });
-        let option = |(index, (_, words)): (usize, &(&str, &'static str))| {
-            html! { <option selected={index == place}>{ *words }</option> }
+        let option = |(index, (_, label)): (usize, &(&str, &'static str))| {
+            html! { <option selected={index == place}>{ *label }</option> }
         };
         html! {
             <>
@@ -284,10 +284,10 @@ impl SettingRow {
         }
     }
 
-    fn choice(&self, ctx: &Context<Self>, id: &str, words: &'static [&'static str], shown: &str) -> Html {
-        let letters: usize = words.iter().map(|word| word.len() + 3).sum();
+    fn choice(&self, ctx: &Context<Self>, id: &str, options: &'static [&'static str], shown: &str) -> Html {
+        let letters: usize = options.iter().map(|word| word.len() + 3).sum();
         if letters > MAX_LETTERS_SIDE_BY_SIDE {
-            return self.list(ctx, id, words, shown);
+            return self.list(ctx, id, options, shown);
         }
         let choice = |word: &&'static str| {
             let word = *word;
@@ -298,13 +298,13 @@ impl SettingRow {
         };
         html! {
             <div class="choices" role="group" aria-label={ctx.props().setting.label()} data-testid={id.to_owned()}>
-                { for words.iter().map(choice) }
+                { for options.iter().map(choice) }
             </div>
         }
     }
 
     /// Renders a drop-down list, for choices that do not fit side by side.
-    fn list(&self, ctx: &Context<Self>, id: &str, words: &'static [&'static str], shown: &str) -> Html {
+    fn list(&self, ctx: &Context<Self>, id: &str, options: &'static [&'static str], shown: &str) -> Html {
         let on_change = ctx
             .link()
             .callback(|event: Event| SettingRowMsg::Commit(event.target_unchecked_into::<HtmlSelectElement>().value()));
@@ -316,13 +316,13 @@ impl SettingRow {
                 aria-label={ctx.props().setting.label()}
                 onchange={on_change}
             >
-                { for words.iter().map(|word| html! { <option selected={*word == shown}>{ *word }</option> }) }
+                { for options.iter().map(|word| html! { <option selected={*word == shown}>{ *word }</option> }) }
             </select>
         }
     }
 
     fn distribution(&self, ctx: &Context<Self>, id: &str, shown: &str, line: &dyn Fn(Html) -> Html) -> Html {
-        const WORDS: [(&str, &str); 7] = [
+        const OPTIONS: [(&str, &str); 7] = [
             ("uniform", "all equal"),
             ("zipf:0.5", "Zipf, s = 0.5"),
             ("zipf:1", "Zipf, s = 1"),
@@ -337,8 +337,8 @@ impl SettingRow {
             let word = event.target_unchecked_into::<HtmlSelectElement>().value();
             SettingRowMsg::Commit(if word == "hot" { "hot:60".to_owned() } else { word })
         });
-        let option = |(value, words): &(&'static str, &'static str)| {
-            html! { <option value={*value} selected={*value == selected}>{ *words }</option> }
+        let option = |(value, label): &(&'static str, &'static str)| {
+            html! { <option value={*value} selected={*value == selected}>{ *label }</option> }
         };
         html! {
             <>
@@ -350,7 +350,7 @@ impl SettingRow {
                         aria-label="How often each key is sent"
                         onchange={on_change}
                     >
-                        { for WORDS.iter().map(option) }
+                        { for OPTIONS.iter().map(option) }
                     </select>
                 }) }
                 if let Some(percent) = hot {

@@ -88,14 +88,14 @@ fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], 
         let own = interview.clone();
         context.callback(move |context, _| watch_design(context, &own.challenge, &own.design, &replay, PathId::Mock))
     });
-    let choice = |(choice, words): (usize, &String)| {
+    let choice = |(choice, label): (usize, &String)| {
         let commit = changing(context, move |one, event: MouseEvent| {
             // The second half of a double click on Next must not count as an answer.
             if event.detail() <= 1 {
                 one.choices.resize(index + 1, choice);
             }
         });
-        html! { <li>{ button("answer", "").on(commit).text(words.clone()) }</li> }
+        html! { <li>{ button("answer", "").on(commit).text(label.clone()) }</li> }
     };
     let next = match index + 1 < all.len() {
         true => MockStage::FollowUp(index + 1),

@@ -41,7 +41,7 @@ pub(super) fn view(
                 if let Some((level, missed)) = report.next_level.as_ref().filter(|_| has_level) {
                     <section data-testid="next-level">
                         <h2>{ format!("What is missing for {} level", level.name()) }</h2>
-                        <ul class="practice-bullets">for words in missed { <li>{ *words }</li> }</ul>
+                        <ul class="practice-bullets">for criterion in missed { <li>{ *criterion }</li> }</ul>
                     </section>
                 }
                 <section>
@@ -75,7 +75,7 @@ pub(super) fn rubric() -> Html {
             <summary>{ "The rubric: how the level is decided" }</summary>
             for (level, criteria) in RUBRIC {
                 <p><b>{ level.title() }</b></p>
-                <ul class="practice-bullets">for criterion in criteria { <li>{ criterion.words }</li> }</ul>
+                <ul class="practice-bullets">for criterion in criteria { <li>{ criterion.text }</li> }</ul>
             }
         </details>
     }

@@ -71,12 +71,12 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             shown: &shown,
             size: props.size,
             choices: &choices,
-            wants_words: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
+            wants_description: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
         };
         let jumps = (playback.run_number(), playback.jumps());
         let drawing =
             (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &under_way, is_playing, jumps);
-        if request.wants_words {
+        if request.wants_description {
             *described = (now_ms(), drawing.sentences.join(" ").into());
         }
         context.dispatch::<ShownDrawings>().get().keep(side, &drawing);

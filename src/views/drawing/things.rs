@@ -173,7 +173,7 @@ fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
             rx="9"
             role={if thing.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={thing.words.clone() + &thing.metrics}
+            aria-label={thing.description.clone() + &thing.metrics}
             data-testid={thing.id.clone()}
             data-value={thing.value.map(|value| value.to_string())}
         />
@@ -207,5 +207,5 @@ fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
     let top = if above { thing.rect.y - 8.0 } else { end + 8.0 };
     let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
     let class = classes!("stage-tip", above.then_some("above"));
-    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }{ &thing.metrics }</div> }
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.description }{ &thing.metrics }</div> }
 }

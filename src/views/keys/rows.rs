@@ -14,7 +14,7 @@ use partitura_run::symptom::Heat;
 use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::metrics::{LoadMetrics, PartitionLoad, TopKey};
-use partitura_scene::views::keys::words::both_ends;
+use partitura_scene::views::keys::text::both_ends;
 use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 

@@ -43,14 +43,14 @@ pub(super) fn times(delivered: u64, from: u64) -> Html {
     html! { <b class="q-times">{ "×" }{ delivered }</b> }
 }
 
-/// A named line of cells with a count. `words` is the text for screen readers.
-pub(super) fn lane(id: &'static str, name: &'static str, count: u64, words: String, cells: Html) -> Html {
+/// A named line of cells with a count. `description` is the text for screen readers.
+pub(super) fn lane(id: &'static str, name: &'static str, count: u64, description: String, cells: Html) -> Html {
     html! {
         <div class="q-lane">
             <span class="q-name">
                 <Metric form={MetricForm::NameFirst} {name} value={count} value_id={format!("queue-{id}")} />
             </span>
-            <span class="visually-hidden">{ words }</span>
+            <span class="visually-hidden">{ description }</span>
             <span class="q-cells" aria-hidden="true">{ cells }</span>
         </div>
     }
@@ -67,12 +67,12 @@ pub(super) fn hands(of: &'static str, hands: &[Hand], on: &Callback<Intent>) -> 
 }
 
 fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
-    let (name, state) = (hand.node.to_string(), hand.status.simple_words());
+    let (name, state) = (hand.node.to_string(), hand.status.simple_label());
     let switch = hand.status.switch(hand.node);
     let label = format!("{} {}", switch.label, node(hand.node));
     let has = hand.has.as_ref().map(|(tile, receives)| {
         let cell = cell(Some(tile), "", String::new(), times((*receives).into(), 2));
-        html! { <span class="q-has" title={tile.name.words()}>{ cell }</span> }
+        html! { <span class="q-has" title={tile.name.label()}>{ cell }</span> }
     });
     html! {
         <li class={format!("q-hand {state}")} data-testid={format!("hand-{name}")} data-state={state.clone()}>
@@ -86,7 +86,7 @@ fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
 
 /// Renders a note about a feature that this run does not use, with a button that adds it.
 pub(super) fn without(
-    words: &'static str,
+    message: &'static str,
     setting: &'static Setting,
     value: &'static str,
     on: &Callback<Intent>,
@@ -99,7 +99,7 @@ pub(super) fn without(
         .on(onclick);
     html! {
         <p class="q-without">
-            <span>{ words }</span>
+            <span>{ message }</span>
             { add.text("Add it to this run") }
         </p>
     }

@@ -53,7 +53,7 @@ fn row(row: &ShareRow) -> Html {
     let (waits, out, finished) = row.counts;
     html! {
         <div class="q-row" data-testid={format!("share-P{}", row.index)} data-start={row.start.to_string()}>
-            <span class="visually-hidden">{ row.words() }</span>
+            <span class="visually-hidden">{ row.description() }</span>
             <span class="q-p" aria-hidden="true">
                 <b>{ "P" }{ row.index }</b><small class="tabular">{ "start " }{ grouped(row.start) }</small>
             </span>
@@ -80,5 +80,5 @@ fn record(cell_of: &ShareCell, start: u64) -> Html {
         ShareDoes::Archived => ("archived", "✕".to_owned()),
     };
     let below = html! { <>{ times(cell_of.delivered.into(), 2) }<small>{ sign }</small></> };
-    cell(Some(&cell_of.tile), class, cell_of.words(), below)
+    cell(Some(&cell_of.tile), class, cell_of.description(), below)
 }

@@ -38,13 +38,13 @@ pub(super) fn topic(scene: &QueueScene, on: &Callback<Intent>) -> Html {
 fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
     html! {
         <div class="q-row" data-testid={format!("log-P{}", row.index)}>
-            <span class="visually-hidden">{ row.words(&topic.groups) }</span>
+            <span class="visually-hidden">{ row.description(&topic.groups) }</span>
             <span class="q-p" aria-hidden="true">
                 <b>{ "P" }{ row.index }</b><small class="tabular">{ grouped(row.from) }{ "…" }</small>
             </span>
             <span class="q-cells" aria-hidden="true">
                 { for row.cells.iter().map(|tile| {
-                    let title = tile.as_ref().map(|tile| tile.name.words()).unwrap_or_default();
+                    let title = tile.as_ref().map(|tile| tile.name.label()).unwrap_or_default();
                     cell(tile.as_ref(), "", title, Html::default())
                 }) }
             </span>

@@ -22,8 +22,8 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
         0 => Html::default(),
         more => html! { <span class="q-more tabular">{ "+" }{ grouped(more) }</span> },
     };
-    let first = queue.next.first().map(|next| format!("next: {}", next.words()));
-    let held: Vec<String> = queue.held.iter().map(Held::words).collect();
+    let first = queue.next.first().map(|next| format!("next: {}", next.description()));
+    let held: Vec<String> = queue.held.iter().map(Held::description).collect();
     html! {
         <>
             { lane("ready", "waits", queue.ready, first.unwrap_or_default(), html! {
@@ -71,7 +71,7 @@ fn queued(message: &Queued) -> Html {
     cell(
         Some(&message.tile),
         class,
-        message.words(),
+        message.description(),
         times(message.receives.into(), 1),
     )
 }
@@ -89,5 +89,5 @@ fn in_flight(held: &Held) -> Html {
             <u style={left}></u>
         </>
     };
-    cell(Some(&held.message.tile), class, held.words(), below)
+    cell(Some(&held.message.tile), class, held.description(), below)
 }

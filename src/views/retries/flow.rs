@@ -29,7 +29,7 @@ fn arrow_of(arrow: &Arrow) -> Html {
     let idle = arrow.failed + arrow.followed == 0;
     html! {
         <li class={if idle { "flow-arrow idle" } else { "flow-arrow" }}>
-            <Metric form={MetricForm::ValueFirst} value={arrow.failed} name={arrow.words} />
+            <Metric form={MetricForm::ValueFirst} value={arrow.failed} name={arrow.label} />
             if arrow.followed > 0 { <span class="tabular">{ grouped(arrow.followed) }{ " followed" }</span> }
             <i aria-hidden="true"></i>
         </li>
@@ -81,8 +81,8 @@ fn cell(waiting: &Waiting, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let tile = &waiting.tile;
     let class = if waiting.is_due { "flow-cell due" } else { "flow-cell" };
     let cell = button(class, "")
-        .title(waiting.words.clone())
-        .label(format!("Follow {}", waiting.words));
+        .title(waiting.description.clone())
+        .label(format!("Follow {}", waiting.description));
     let chip = html! { <RecordChip mark={tile.key.clone()} /> };
     html! { <li>{ follow(cell, tile, scene, on).html(chip) }</li> }
 }
@@ -100,7 +100,7 @@ fn end(column: &str, end: &ColumnExit) -> Html {
             <Metric
                 form={MetricForm::ValueFirst}
                 value={end.count}
-                name={end.words}
+                name={end.label}
                 value_id={format!("{column}-{}", end.id)}
             />
         </li>

@@ -43,9 +43,9 @@ pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callb
         <Band
             plain=true
             class="retries-part"
-            label={format!("The journey of {}", name.words())}
+            label={format!("The journey of {}", name.label())}
             before_title={chip.unwrap_or_default()}
-            title={html! { <>{ name.words() }{ state }</> }}
+            title={html! { <>{ name.label() }{ state }</> }}
             after_title={buttons(followed, on)}
             test_id="journey"
         >

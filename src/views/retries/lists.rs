@@ -27,7 +27,7 @@ fn record(tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     record.html(html! {
         <>
             <RecordChip mark={tile.key.clone()} round=true decorative=true />
-            <span>{ tile.name.words() }</span>
+            <span>{ tile.name.label() }</span>
         </>
     })
 }
@@ -72,7 +72,7 @@ pub(super) fn letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
 fn row(letter: &LetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let (partition, offset) = letter.at;
     let redrive = on.reform(move |_| Msg::Intent(Intent::Act(Command::Redrive(Some((partition, offset))))));
-    let name = letter.tile.name.words();
+    let name = letter.tile.name.label();
     let redrive = button("quiet", "redrive")
         .screen_only()
         .disabled(letter.is_leaving)
@@ -112,7 +112,7 @@ pub(super) fn stands(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
 
 fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
-        <li key={stands.place.clone()} aria-label={stands.words()} data-testid="stand">
+        <li key={stands.place.clone()} aria-label={stands.description()} data-testid="stand">
             { record(&stands.tile, scene, on) }
             <span class="retries-what">
                 <strong>{ stands.what.clone() }</strong>

@@ -32,11 +32,11 @@ pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Htm
 
 /// Renders the active causes of processing failures, each with a button that removes it.
 fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
-    let cause = |words: String, text: &'static str, id: &'static str, name, value: &'static str| {
+    let cause = |message: String, text: &'static str, id: &'static str, name, value: &'static str| {
         let end = on.reform(move |_| Msg::Intent(Intent::Set(name, value.to_owned())));
         html! {
             <li>
-                <span>{ sign(Icon::Alert) }{ words }</span>
+                <span>{ sign(Icon::Alert) }{ message }</span>
                 { button("quiet", id).screen_only().on(end).text(text) }
             </li>
         }
@@ -72,14 +72,14 @@ pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
         let set = on.reform(move |_| Msg::Intent(Intent::Set(name, value.clone())));
         button("quiet", id).screen_only().title(title).on(set).text(text)
     };
-    let words = if switches.is_calm() {
+    let message = if switches.is_calm() {
         "Nothing has failed yet: every record can be processed. Make something fail:"
     } else {
         "Nothing has failed yet. Play the run."
     };
     html! {
         <div class="retries-invitation" data-testid="retries-empty">
-            <p>{ words }</p>
+            <p>{ message }</p>
             if switches.is_calm() {
                 <div>
                     if let Some(poison) = &switches.next_poison {

@@ -111,10 +111,10 @@ impl Notation {
             Syntax::Output | Syntax::Properties | Syntax::Librdkafka => ("properties", format!("{key}={value}")),
             Syntax::DottedYaml => ("yaml", entry),
             Syntax::NestedYaml => {
-                let words: Vec<&str> = key.split('.').collect();
+                let segments: Vec<&str> = key.split('.').collect();
                 let shared = path
                     .iter()
-                    .zip(&words[..words.len() - 1])
+                    .zip(&segments[..segments.len() - 1])
                     .take_while(|(one, other)| one == other)
                     .count();
                 (
@@ -122,7 +122,7 @@ impl Notation {
                     nested(
                         &path[..shared],
                         "",
-                        &format!("{}: \"{value}\"", words[shared..].join(".")),
+                        &format!("{}: \"{value}\"", segments[shared..].join(".")),
                     ),
                 )
             }

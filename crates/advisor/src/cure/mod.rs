@@ -8,8 +8,8 @@ pub(crate) use planner::Planner;
 
 use crate::cluster::{Cluster, KafkaVersion, NodeNumber, Settings};
 use crate::partition_list::PartitionList;
+use crate::phrases::{self, count};
 use crate::state::{ClusterState, TopicState};
-use crate::words::{self, count};
 use partitura_engine::setup::Setting;
 use partitura_format::for_count;
 use std::collections::BTreeMap;
@@ -113,7 +113,12 @@ impl Subject {
             Subject::Topic(index) => state.topics[index].name.as_str().to_owned(),
             Subject::Brokers => "the brokers".to_owned(),
             Subject::Controllers => "the controllers".to_owned(),
-            Subject::Client(index) => cluster.clients.iter().nth(index).map(words::client).unwrap_or_default(),
+            Subject::Client(index) => cluster
+                .clients
+                .iter()
+                .nth(index)
+                .map(phrases::client)
+                .unwrap_or_default(),
             Subject::Librdkafka => "the producers with librdkafka".to_owned(),
         }
     }
@@ -158,8 +163,8 @@ impl Cure {
                 .iter()
                 .any(|later| matches!(later, Step::Set { name: again, .. } if *again == name))
         };
-        let words = |(index, step): (usize, &Step)| match step {
-            Step::AddReplicas { replica_count, .. } => Some(words::replica_count(*replica_count)),
+        let describe = |(index, step): (usize, &Step)| match step {
+            Step::AddReplicas { replica_count, .. } => Some(phrases::replica_count(*replica_count)),
             Step::Set { name, value, .. } if !is_set_again(index, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
             Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
@@ -168,7 +173,7 @@ impl Cure {
         };
         let mut steps: Vec<(usize, &Step)> = self.steps.iter().enumerate().collect();
         sort_by_key(&mut steps, |(_, step)| !matches!(step, Step::AddReplicas { .. }));
-        steps.into_iter().filter_map(words).collect()
+        steps.into_iter().filter_map(describe).collect()
     }
 
     /// Whether both remedies have the same kinds of steps in the same order.
@@ -230,7 +235,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
             for_count(partitions, "has", "have"),
             match state.brokers.down.as_slice() {
                 [] => "Let the replicas catch up".to_owned(),
-                down => format!("Start {}, and let the replicas catch up", words::brokers(down)),
+                down => format!("Start {}, and let the replicas catch up", phrases::brokers(down)),
             },
             if is_never_enough {
                 ", and fix the topics whose minimum is above their replication factor"

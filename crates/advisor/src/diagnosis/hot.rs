@@ -2,7 +2,7 @@
 
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, Pace, Rates};
-use crate::words::{per_second, rounded};
+use crate::phrases::{per_second, rounded};
 use partitura_format::{capitalised, for_count, percent_rounded};
 use partitura_run::symptom::Heat;
 use std::collections::BTreeMap;

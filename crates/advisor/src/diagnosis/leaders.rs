@@ -3,8 +3,8 @@
 
 use super::{Cause, Diagnosis, Health};
 use crate::cluster::NodeNumber;
+use crate::phrases::count;
 use crate::state::{ClusterState, PartitionNow, TopicOrigin, TopicState};
-use crate::words::count;
 use partitura_format::for_count;
 use partitura_run::symptom::Heat;
 use std::collections::{BTreeMap, BTreeSet};

@@ -11,8 +11,8 @@ mod standstill;
 pub(crate) use leaders::{most_led, topics_with_leaders};
 
 use crate::load::GroupLoad;
+use crate::phrases::{and_list, count};
 use crate::state::ClusterState;
-use crate::words::{and_list, count};
 use partitura_format::for_count;
 use serde::Serialize;
 

@@ -3,7 +3,7 @@
 
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::load::{GroupLoad, MemberRates, Pace, Rates};
-use crate::words::{count, per_second};
+use crate::phrases::{count, per_second};
 use partitura_format::{grouped, time_up};
 
 /// The smallest lag of a partition, in records, that counts as large in a single snapshot. The lag must also be at

@@ -3,7 +3,7 @@
 use super::{Cause, Diagnosis, Health, NOTABLE_LAG, partitions};
 use crate::cluster::GroupState;
 use crate::load::{GroupLoad, Rates, STUCK_LAG};
-use crate::words::{per_second, rounded};
+use crate::phrases::{per_second, rounded};
 use partitura_format::{capitalised, for_count};
 
 const WHY_STUCK: &str = "The paste does not show why: a record that fails again and again, a consumer that hangs, an \

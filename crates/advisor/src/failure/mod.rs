@@ -9,8 +9,8 @@ pub use zones::{Zone, zones};
 
 use crate::cluster::NodeNumber;
 use crate::partition_list::PartitionList;
+use crate::phrases::{self, and_list};
 use crate::state::ClusterState;
-use crate::words::{self, and_list};
 use partitura_format::capitalised;
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
@@ -172,7 +172,7 @@ fn notes(rows: &[FailureRow], state: &ClusterState, are_zones_guessed: bool) -> 
         let who = if quorum.size == 1 {
             capitalised(&format!(
                 "{} is the only controller. If it fails,",
-                words::brokers(&quorum.combined)
+                phrases::brokers(&quorum.combined)
             ))
         } else {
             let labels = rows

@@ -4,11 +4,11 @@ use super::shared_step::SharedStep;
 use super::{Block, Instructions};
 use crate::cluster::{CodeBlock, KafkaVersion, Notation};
 use crate::cure::{Move, Step};
+use crate::phrases;
 use crate::proof::Verdict;
 use crate::report::Report;
 use crate::risk::Risk;
 use crate::state::{TopicOrigin, TopicState};
-use crate::words;
 use partitura_engine::setup::Setting;
 use partitura_format::{for_count, joined, listed};
 use std::collections::BTreeSet;
@@ -111,7 +111,7 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
             change: vec![text(format!(
                 "Start {} first. If your cluster has more brokers than the paste shows, paste a describe of all \
                  topics.",
-                words::brokers(ids)
+                phrases::brokers(ids)
             ))],
             ..Parts::default()
         },
@@ -185,7 +185,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
     let (down, mut change) = (&report.state.brokers.down, Vec::new());
     let mut partitions = topics.iter().flat_map(|topic| &topic.partitions);
     let is_moving = partitions.any(|partition| partition.is_moving);
-    change.extend((!down.is_empty()).then(|| text(format!("Start {} again.", words::brokers(down)))));
+    change.extend((!down.is_empty()).then(|| text(format!("Start {} again.", phrases::brokers(down)))));
     if is_moving {
         change.extend([
             text("A reassignment is under way. This fix fits the replicas that it leaves, so wait for its end:"),
@@ -250,7 +250,7 @@ fn reassignment(report: &Report, shared: &SharedStep, replica_count: usize, decl
     let cost = format!(
         "This gives {} {replica_count} replicas, in {}. The new ones need disk space, and are copied at {} MB/s.{partial}",
         names(topics),
-        words::count(shared.moves.iter().map(|moves| moves.len()).sum(), "partition"),
+        phrases::count(shared.moves.iter().map(|moves| moves.len()).sum(), "partition"),
         THROTTLE / 1_000_000
     );
     let is_old = report.state.version == Some(KafkaVersion::Before37);

@@ -6,10 +6,10 @@ use super::shared_step::SharedStep;
 use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings, Topic, ValueOrigin};
 use crate::cure::{Step, Subject};
+use crate::phrases;
 use crate::report::Report;
 use crate::risk::broker_settings;
 use crate::state::{TopicOrigin, TopicState};
-use crate::words;
 use partitura_engine::setup::Setting;
 use partitura_format::{for_count, joined};
 use std::collections::BTreeSet;
@@ -75,7 +75,7 @@ pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &S
     let Some(client) = client else {
         return of_brokers(report, &from_here);
     };
-    let mut parts = in_file(&client.settings, &words::client(client), &from_here);
+    let mut parts = in_file(&client.settings, &phrases::client(client), &from_here);
     if client.library == ClientLibrary::Librdkafka {
         parts.check = vec![text("With debug=conf, librdkafka logs its settings when it starts.")];
     }
@@ -157,7 +157,7 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
     let value = |name: &str| new.iter().find(|(set, _)| *set == name)?.1.parse::<usize>().ok();
     let replicas = value(OFFSETS_REPLICATION_FACTOR.name).unwrap_or_else(|| offsets_replication_factor(report));
     if value(MINIMUM) >= Some(replicas) {
-        let replicas = words::replica_count(replicas);
+        let replicas = phrases::replica_count(replicas);
         let first = format!("__consumer_offsets gets this minimum, too, and has only {replicas}. Give it 3 first.");
         parts.change.insert(0, text(first));
     }

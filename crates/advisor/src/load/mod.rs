@@ -5,7 +5,7 @@ mod rates;
 pub use rates::{MemberRates, Pace, Rates};
 
 use crate::cluster::{Cluster, Group, GroupState, OffsetTable, PartitionOffsets};
-use crate::words::{and_list, per_second};
+use crate::phrases::{and_list, per_second};
 use partitura_format::grouped;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -189,7 +189,7 @@ impl GroupLoad {
     }
 
     /// The group's state as text: `stable`, `rebalancing` or `empty`.
-    pub fn state_word(&self) -> &'static str {
+    pub fn state_label(&self) -> &'static str {
         match self.state {
             GroupState::Stable => "stable",
             GroupState::Rebalancing => "rebalancing",
@@ -211,7 +211,7 @@ impl GroupLoad {
         [
             self.label().to_owned(),
             self.topic.clone(),
-            self.state_word().to_owned(),
+            self.state_label().to_owned(),
             members,
             self.signed_lag().map_or_else(|| "not known".to_owned(), signed),
             worst.unwrap_or_else(|| "none".to_owned()),

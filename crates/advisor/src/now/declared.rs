@@ -3,8 +3,8 @@
 use super::Health;
 use crate::client_check::number_or_default;
 use crate::cluster::Cluster;
+use crate::phrases::{and_list, count, replica_count};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
-use crate::words::{and_list, count, replica_count};
 use partitura_engine::setup::Setting;
 use partitura_format::for_count;
 
@@ -146,11 +146,11 @@ fn difference(cluster: &Cluster, topic: &TopicState) -> Option<String> {
         (minimum, setting(minimum), number(topic.min_isr)),
         (unclean, setting(unclean), Some(topic.is_unclean.to_string())),
     ];
-    let words = |(name, wanted, real): (&str, Option<String>, Option<String>)| {
+    let describe = |(name, wanted, real): (&str, Option<String>, Option<String>)| {
         let (wanted, real) = wanted.zip(real).filter(|(wanted, real)| wanted != real)?;
         Some(format!("{name} {wanted} instead of {real}"))
     };
-    let differences = and_list(both.into_iter().filter_map(words));
+    let differences = and_list(both.into_iter().filter_map(describe));
     let name = &topic.name;
     let advice = "The answers follow the cluster. To check the file, paste it alone.";
     (!differences.is_empty()).then(|| format!("A file declares {name} with {differences}. {advice}"))

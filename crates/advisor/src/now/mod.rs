@@ -11,8 +11,8 @@ use crate::cluster::{Cluster, KafkaVersion};
 use crate::diagnosis::Diagnosis;
 use crate::load::GroupLoad;
 use crate::partition_list::PartitionList;
+use crate::phrases::{self, count};
 use crate::state::{ClusterState, PartitionShape, TopicOrigin, TopicState};
-use crate::words::{self, count};
 use partitura_format::{capitalised, for_count};
 use tiny_sort::stable::sort_by_key;
 
@@ -62,7 +62,7 @@ impl Now {
             if let Some(reason) = client_check::refusal(client) {
                 now.say(
                     Health::Broken,
-                    format!("{} {reason}.", capitalised(&words::client(client))),
+                    format!("{} {reason}.", capitalised(&phrases::client(client))),
                 );
             }
         }
@@ -80,7 +80,7 @@ impl Now {
             );
         }
         if !cluster.deleted_topics.is_empty() {
-            let names = words::and_list(&cluster.deleted_topics);
+            let names = phrases::and_list(&cluster.deleted_topics);
             now.say(
                 Health::Note,
                 format!("Marked for deletion, and so not checked for risks: {names}."),
@@ -142,11 +142,11 @@ impl Now {
             );
             self.say(
                 Health::Broken,
-                format!("{who} {} {does} not answer.", words::and_list(silent)),
+                format!("{who} {} {does} not answer.", phrases::and_list(silent)),
             );
         }
         if !brokers.disputed.is_empty() {
-            let which = words::brokers(&brokers.disputed);
+            let which = phrases::brokers(&brokers.disputed);
             let text = format!(
                 "One text has {which} down, and another in sync. They are from different moments, so paste both \
                  again. The answers follow the second."
@@ -156,7 +156,7 @@ impl Now {
         if !brokers.knows_down || down.is_empty() {
             return;
         }
-        let (who, are) = (capitalised(&words::brokers(down)), for_count(down.len(), "is", "are"));
+        let (who, are) = (capitalised(&phrases::brokers(down)), for_count(down.len(), "is", "are"));
         let they_are = for_count(down.len(), "It is", "They are");
         let is_filtered = |topic: &TopicState| {
             topic.origin == TopicOrigin::Described && (topic.partition_count.is_none() || !topic.is_whole())

@@ -3,8 +3,8 @@
 use super::{Answer, Experiment, TopicRun, WhatIf};
 use crate::cluster::{KafkaVersion, NodeNumber, Role};
 use crate::instructions::{Block, Instructions, SERVER, describe_topic, shell};
+use crate::phrases::{and_list, count, rounded};
 use crate::stage::READY_MS;
-use crate::words::{and_list, count, rounded};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 use partitura_format::{for_count, seconds_down};
@@ -110,12 +110,12 @@ impl Ends<'_> {
             .filter(|((before, after), _)| is_meant(before, after))
             .map(|(_, real)| real.index)
             .collect();
-        let words = format!(
+        let label = format!(
             "{} {}",
             for_count(indexes.len(), "Partition", "Partitions"),
             and_list(&indexes)
         );
-        (!indexes.is_empty()).then_some((words, indexes.len()))
+        (!indexes.is_empty()).then_some((label, indexes.len()))
     }
 
     fn about_failure(&self, brokers: &[NodeNumber]) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use crate::cluster::KeySummary;
 use crate::load::Rates;
-use crate::words::count;
+use crate::phrases::count;
 use partitura_format::{grouped, percent_exact};
 
 impl KeySummary {

@@ -56,7 +56,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
     );
     lines.comment(&format!(
         "Run it in {}.",
-        crate::words::count(own.consumers.into(), "instance")
+        crate::phrases::count(own.consumers.into(), "instance")
     ));
     lines.set("bootstrap.servers", bootstrap_servers(setup));
     if is_streams {
@@ -223,7 +223,7 @@ pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile>
             "",
             format!("The settings of the share group {name}, which reads {read}."),
         );
-        let instances = crate::words::count(group.consumers.into(), "instance");
+        let instances = crate::phrases::count(group.consumers.into(), "instance");
         lines.comment(&format!("Run a KafkaShareConsumer in {instances}."));
         lines.set("bootstrap.servers", bootstrap_servers(setup));
         lines.set(Setting::GROUP_ID, name);

@@ -4,7 +4,7 @@ use super::Remedy;
 use super::group_run::GroupRun;
 use crate::diagnosis::Cause;
 use crate::instructions::SERVER;
-use crate::words::count;
+use crate::phrases::count;
 use partitura_engine::setup::Setting;
 use partitura_run::remedy::{self, RemedyKind, SettingChange};
 use partitura_run::symptom::Heat;

@@ -5,9 +5,9 @@ use super::{Effect, Ends, Gauge, Remedies};
 use crate::cluster::KeySummary;
 use crate::diagnosis::{Cause, Diagnosis};
 use crate::load::{GroupLoad, Pace};
+use crate::phrases::per_second;
 use crate::report::Report;
 use crate::stage::{READY_MS, Traffic, keys_for, millionths, playable_name, start_clients};
-use crate::words::per_second;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Limits, Setting};
 use partitura_format::{joined, percent_rounded};
@@ -206,7 +206,7 @@ impl<'r> GroupRun<'r> {
         let growth = self.limit.map_or(traffic.total / self.rates.len() as f64, |limit| {
             self.busiest_consumer() - limit
         });
-        let case = |(words, hot_key): &(&'static str, f64)| (*words, self.script(&traffic, *hot_key).0);
+        let case = |(label, hot_key): &(&'static str, f64)| (*label, self.script(&traffic, *hot_key).0);
         Remedies {
             diagnosis: self.diagnosis.clone(),
             cases: cases.iter().map(case).collect(),

@@ -6,9 +6,9 @@ mod group_run;
 mod leaders;
 
 use crate::diagnosis::{Cause, Diagnosis, Health};
+use crate::phrases::and_list;
 use crate::report::Report;
 use crate::stage::READY_MS;
-use crate::words::and_list;
 use partitura_run::link::Task;
 use partitura_run::remedy::{RemedyKind, SettingChange};
 use partitura_run::trial::{Reading, Script, Trial, TrialOutcome};
@@ -200,7 +200,7 @@ impl Remedies {
                     Gauge::Lag { factor } => group_run::judge(as_it_is, cured, factor / self.seconds as f64),
                     Gauge::Leaders => leaders::judge(as_it_is, cured),
                 };
-                let text = in_case(&format!("{}: {metrics}.", effect.words()));
+                let text = in_case(&format!("{}: {metrics}.", effect.label()));
                 let task = self.task(&format!(
                     "The left run is as it is. The right run has the fix: {}. {text} Press play, and compare them.",
                     remedy.label
@@ -300,7 +300,7 @@ impl PlayedCure {
     pub fn in_short(&self) -> &'static str {
         match self.best_effect() {
             Effect::Helps if self.runs.iter().any(|run| run.effect != Effect::Helps) => "it may help",
-            effect => effect.words(),
+            effect => effect.label(),
         }
     }
 
@@ -311,7 +311,7 @@ impl PlayedCure {
 }
 
 impl Effect {
-    fn words(self) -> &'static str {
+    fn label(self) -> &'static str {
         match self {
             Self::Helps => "it helps",
             Self::NotEnough => "it is not enough",

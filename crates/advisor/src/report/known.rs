@@ -2,8 +2,8 @@
 
 use super::Report;
 use crate::cluster::{ClientLibrary, Settings, ValueOrigin};
+use crate::phrases::{self, and_list, count};
 use crate::state::{TopicOrigin, TopicState};
-use crate::words::{self, and_list, count};
 use partitura_format::{capitalised, joined};
 
 /// The settings of the brokers, or of one client.
@@ -49,7 +49,7 @@ impl Report {
         if let Some(quorum) = &brokers.quorum {
             let place = match quorum.combined.as_slice() {
                 [] => "apart from the brokers".to_owned(),
-                combined => format!("in {}", words::brokers(combined)),
+                combined => format!("in {}", phrases::brokers(combined)),
             };
             sentences.push(format!("{}, {place}.", count(quorum.size as usize, "controller")));
         }
@@ -106,7 +106,7 @@ impl Report {
                 ""
             };
             let mut list = list(
-                format!("{}{library}", capitalised(&words::client(client))),
+                format!("{}{library}", capitalised(&phrases::client(client))),
                 &client.settings,
             );
             let of_listener = [
@@ -187,7 +187,7 @@ pub(super) fn about_topic(topic: &TopicState) -> String {
         format!(
             "partition {} has {}",
             partition.index,
-            words::replica_count(partition.replica_count())
+            phrases::replica_count(partition.replica_count())
         )
     }));
     let others = if others.is_empty() {

@@ -12,9 +12,9 @@ use crate::cluster::{Client, Cluster, Role};
 use crate::failure::FailureTable;
 use crate::load::{GroupLoad, USUAL_SECONDS};
 use crate::now::Now;
+use crate::phrases::{self, count, rounded};
 use crate::risk::Risk;
 use crate::state::{ClusterState, TopicState};
-use crate::words::{self, count, rounded};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
@@ -143,7 +143,7 @@ impl Report {
         let clients = [Role::Producer, Role::Consumer]
             .into_iter()
             .filter_map(|role| self.client(role));
-        let clients = words::and_list(clients.map(words::client));
+        let clients = phrases::and_list(clients.map(phrases::client));
         sentences.extend((!clients.is_empty()).then(|| format!("They have the settings of {clients}.")));
 
         // No tool prints the size of a record, or which client writes a topic, so quotas are not simulated.

@@ -2,8 +2,8 @@
 
 use super::Report;
 use crate::cluster::{Client, Role};
+use crate::phrases::and_list;
 use crate::state::{OFFSETS_TOPIC, TopicOrigin, TopicState};
-use crate::words::and_list;
 use partitura_engine::setup::Setting;
 
 impl Report {

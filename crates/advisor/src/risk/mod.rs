@@ -15,8 +15,8 @@ pub use rule::{Harm, Rule};
 
 use crate::cluster::{Cluster, Settings};
 use crate::cure::{Change, Cure, Planner, Subject};
+use crate::phrases::{self, and_list};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
-use crate::words::{self, and_list};
 use broker_rules::OFFSETS_REPLICATION_FACTOR;
 use partitura_engine::setup::Setting;
 use partitura_format::capitalised;
@@ -146,7 +146,7 @@ impl Risk {
                 changes.push(change);
             }
         }
-        words::and_list(changes)
+        phrases::and_list(changes)
     }
 
     /// Returns warnings to read before applying the remedy, such as that it needs another broker or would stop writes

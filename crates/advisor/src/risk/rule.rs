@@ -83,7 +83,7 @@ impl Moment<'_> {
 #[derive(Debug, Clone, Copy)]
 pub struct Harm {
     /// The harm as a phrase that follows *17 of 20 runs*.
-    pub words: &'static str,
+    pub phrase: &'static str,
     /// Whether the harm is data loss.
     pub loses_records: bool,
     pub(crate) criterion: Criterion,
@@ -107,17 +107,17 @@ impl Harm {
     pub(crate) const EXPELLED: Self = Self::new("threw it out of its group", Criterion::Grows(Measure::REBALANCES));
     pub(crate) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Criterion::Stops(3));
 
-    pub(crate) const fn new(words: &'static str, criterion: Criterion) -> Self {
+    pub(crate) const fn new(phrase: &'static str, criterion: Criterion) -> Self {
         Self {
-            words,
+            phrase,
             loses_records: false,
             criterion,
         }
     }
 
-    pub(crate) const fn loss(words: &'static str, measure: &'static Measure) -> Self {
+    pub(crate) const fn loss(phrase: &'static str, measure: &'static Measure) -> Self {
         Self {
-            words,
+            phrase,
             loses_records: true,
             criterion: Criterion::Grows(measure),
         }

@@ -20,11 +20,11 @@ pub struct SizingFormula {
     pub numbers: String,
 }
 
-fn formula(name: impl Into<String>, value: String, words: impl Into<String>, numbers: String) -> SizingFormula {
+fn formula(name: impl Into<String>, value: String, expression: impl Into<String>, numbers: String) -> SizingFormula {
     SizingFormula {
         name: name.into(),
         value,
-        words: words.into(),
+        words: expression.into(),
         numbers,
     }
 }
@@ -38,20 +38,20 @@ impl ClusterSize {
     pub fn formulas(&self) -> Vec<SizingFormula> {
         let (given, load) = (&self.inputs, &self.load);
         let for_partitions = PartitionNeed::ALL.map(|need| {
-            let (words, numbers) = need.formula(given, load);
+            let (expression, numbers) = need.formula(given, load);
             formula(
                 format!("Partitions for {}", need.name()),
                 four_digits_rounded(self.partitions_for(need)),
-                words,
+                expression,
                 numbers,
             )
         });
         let for_brokers = BrokerResource::ALL.map(|resource| {
-            let (words, numbers) = resource.formula(given, load);
+            let (expression, numbers) = resource.formula(given, load);
             formula(
                 format!("Brokers for {}", resource.name()),
                 four_digits_rounded(self.brokers_for(resource)),
-                words,
+                expression,
                 numbers,
             )
         });

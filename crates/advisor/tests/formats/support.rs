@@ -64,8 +64,8 @@ pub(crate) fn brokers(cluster: &Cluster) -> Vec<(NodeNumber, Option<bool>)> {
         .collect()
 }
 
-pub(crate) fn says(sentences: &[String], words: &str) -> bool {
-    sentences.iter().any(|sentence| sentence.contains(words))
+pub(crate) fn says(sentences: &[String], expected: &str) -> bool {
+    sentences.iter().any(|sentence| sentence.contains(expected))
 }
 
 /// Puts a prefix in front of each line. A `@` in it becomes the number of the line.

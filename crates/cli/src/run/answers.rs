@@ -66,7 +66,7 @@ impl Answer {
 pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
     let count_of =
-        |delivery: DeliveryOutcome, about| Answer::count(delivery.words(), outcome.outcomes[delivery], "record", about);
+        |delivery: DeliveryOutcome, about| Answer::count(delivery.label(), outcome.outcomes[delivery], "record", about);
     let mut answers = vec![
         count_of(
             DeliveryOutcome::Lost,
@@ -98,7 +98,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
         ));
     }
     for group in &groups {
-        let name = named(DeliveryOutcome::ProcessedTwice.words(), group);
+        let name = named(DeliveryOutcome::ProcessedTwice.label(), group);
         answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
     }
     for group in &groups {
@@ -391,7 +391,7 @@ fn never_read(group: &Group) -> String {
 
 fn reasons(refused: &[Refused]) -> String {
     let reason = |refused: &Refused| {
-        let words = match refused.reason {
+        let label = match refused.reason {
             "REQUEST_TIMED_OUT" => "not acknowledged in time (REQUEST_TIMED_OUT)",
             "TRANSACTION_ABORTABLE" => "dropped with their transaction",
             name if name == Setting::MAX_BLOCK_MS.name => "send() blocked for max.block.ms",
@@ -400,7 +400,7 @@ fn reasons(refused: &[Refused]) -> String {
             name if name == Setting::CREDENTIALS.name => "whose producer could not authenticate",
             error => error,
         };
-        format!("{} {words}", refused.records)
+        format!("{} {label}", refused.records)
     };
     refused.iter().map(reason).collect::<Vec<_>>().join(", ")
 }

@@ -13,8 +13,8 @@ const NAMED: usize = 5;
 pub(super) fn of(verdict: &ServeVerdict) -> String {
     let (report, metrics) = (&verdict.report, verdict.report.metrics);
     let mut lines = vec![line("acknowledged", metrics.acknowledged)];
-    let repeats = |how: Repeat| line(how.words(), format!("{} ({})", metrics.repeats(how), how.about()));
-    lines.push(line(DeliveryOutcome::Lost.words(), metrics.outcomes.lost));
+    let repeats = |how: Repeat| line(how.label(), format!("{} ({})", metrics.repeats(how), how.about()));
+    lines.push(line(DeliveryOutcome::Lost.label(), metrics.outcomes.lost));
     lines.extend(named(&report.lost_records, metrics.outcomes.lost));
     lines.push(repeats(Repeat::Retry));
     lines.extend(named(&report.records_stored_twice, metrics.outcomes.stored_twice));
@@ -29,7 +29,7 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
     }
     if verdict.refused_at_limit > 0 {
         let refused = format!("{} at a limit of the server", verdict.refused_at_limit);
-        lines.push(line(DeliveryOutcome::Refused.words(), refused));
+        lines.push(line(DeliveryOutcome::Refused.label(), refused));
     }
     for own in &report.injected {
         let (error, requests) = (own.error, counted(own.times, &format!("{} request", own.request)));

@@ -3,7 +3,7 @@
 use super::Design;
 use super::deliveries::Deliveries;
 use super::examination::fault_scenarios;
-use super::words::retry_waits;
+use super::retry_backoff::retry_waits;
 use partitura_engine::apps::application::{CallName, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::PartitionView;

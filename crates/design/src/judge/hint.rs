@@ -19,8 +19,11 @@ pub struct Cause {
 }
 
 impl Cause {
-    pub(super) fn without_hint(words: String) -> Self {
-        Self { words, hint: None }
+    pub(super) fn without_hint(clause: String) -> Self {
+        Self {
+            words: clause,
+            hint: None,
+        }
     }
 }
 
@@ -71,9 +74,9 @@ impl Hint {
         }
     }
 
-    pub(super) fn because(self, words: impl Into<String>) -> Cause {
+    pub(super) fn because(self, clause: impl Into<String>) -> Cause {
         Cause {
-            words: words.into(),
+            words: clause.into(),
             hint: Some(self),
         }
     }

@@ -4,8 +4,8 @@
 use super::arrivals::Arrivals;
 use super::hint::{Cause, Hint};
 use super::playing::Playing;
+use super::retry_backoff::retry_waits;
 use super::way::{Way, has_broken_record, read, the_group, the_topic};
-use super::words::retry_waits;
 use partitura_board::{PartId, PartKind};
 use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Operation, Restore};
 use partitura_engine::apps::workload::KeyRule;
@@ -29,7 +29,7 @@ pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cau
 /// Returns the cause of the loss if the design's topology cannot give the database what it needs.
 fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
     let (design, database) = (way.design, way.database);
-    let (name, needs) = (&database.name, database.needs.words(&design.challenge));
+    let (name, needs) = (&database.name, database.needs.description(&design.challenge));
     let (record, subject) = (&design.challenge.record, &design.challenge.subject);
     let operation = |group: &Focus| group.group().application.stream.operation;
     let counts = || way.groups.iter().filter(|group| operation(group) == Operation::Count);

@@ -20,6 +20,7 @@ mod losses;
 mod overload;
 mod playing;
 mod replay;
+mod retry_backoff;
 mod sentences;
 mod terms;
 #[cfg(test)]
@@ -29,7 +30,6 @@ mod verdict;
 mod waits;
 mod way;
 mod what_if;
-mod words;
 
 pub use cost::{Cost, dollars};
 pub use examination::Examination;

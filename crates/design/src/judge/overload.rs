@@ -183,15 +183,15 @@ fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hin
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),
     };
-    let (narrowest, words) = load.overload()?;
+    let (narrowest, clause) = load.overload()?;
     let has_free_partitions = u16::from(setup.consumers) < focus.topic().partitions;
     Some(match (load.shortage(), narrowest) {
-        (Some(words), _) if has_free_partitions => (Hint::MoreConsumers, words),
-        (Some(words), _) => (Hint::MorePartitions, words),
-        (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, words),
-        (None, BottleneckCause::HotKey) => (Hint::SplitKey, words),
-        (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, words),
-        (None, _) => (Hint::MorePartitions, words + &shared_by(way, focus, partition)),
+        (Some(clause), _) if has_free_partitions => (Hint::MoreConsumers, clause),
+        (Some(clause), _) => (Hint::MorePartitions, clause),
+        (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, clause),
+        (None, BottleneckCause::HotKey) => (Hint::SplitKey, clause),
+        (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, clause),
+        (None, _) => (Hint::MorePartitions, clause + &shared_by(way, focus, partition)),
     })
 }
 

@@ -2,7 +2,7 @@
 //! trade-off.
 
 use super::examination::fault_scenarios;
-use super::words::retry_waits_text;
+use super::retry_backoff::retry_waits_text;
 use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
 use partitura_engine::apps::systems::ServiceWrites;

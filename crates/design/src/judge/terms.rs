@@ -51,7 +51,7 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let databases = challenge.databases.iter().map(|database| {
         let (name, needs, write) = (
             &database.name,
-            database.needs.words(challenge),
+            database.needs.description(challenge),
             time_exact(database.write_us),
         );
         let dedup = match database.dedup_us {

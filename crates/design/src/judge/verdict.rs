@@ -204,7 +204,7 @@ fn metric(challenge: &Challenge, report: &FlawReport) -> String {
         Flaw::Twice => {
             let mut outcomes = [DeliveryOutcome::StoredTwice, DeliveryOutcome::ProcessedTwice].into_iter();
             let outcome = outcomes.find(|outcome| report.outcomes[*outcome] >= report.amount);
-            format!("{records} {}", outcome.map_or("twice", DeliveryOutcome::words))
+            format!("{records} {}", outcome.map_or("twice", DeliveryOutcome::label))
         }
         Flaw::OutOfOrder => format!("{records} out of order"),
         Flaw::Discarded => format!(
@@ -224,10 +224,10 @@ pub(super) fn how_missing(records: u64, counts: OutcomeCounts) -> String {
         DeliveryOutcome::InDeadLetters,
     ];
     outcomes.retain(|outcome| counts[*outcome] > 0);
-    let with_count = |outcome: DeliveryOutcome| format!("{} {}", grouped(counts[outcome]), outcome.words());
+    let with_count = |outcome: DeliveryOutcome| format!("{} {}", grouped(counts[outcome]), outcome.label());
     match outcomes[..] {
         [] => "missing".to_owned(),
-        [only] if counts[only] >= records => only.words().to_owned(),
+        [only] if counts[only] >= records => only.label().to_owned(),
         _ => format!("missing, with {}", listed(outcomes.into_iter().map(with_count))),
     }
 }

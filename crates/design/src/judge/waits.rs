@@ -3,8 +3,8 @@
 
 use super::hint::{Cause, Hint};
 use super::overload::Overload;
+use super::retry_backoff::{retry_waits, retry_waits_text};
 use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
-use super::words::{retry_waits, retry_waits_text};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
@@ -149,7 +149,7 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
 
 fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     let (group, application) = (the_group(focus), &focus.group().application);
-    let (waits, words) = (retry_waits(application), retry_waits_text(application));
+    let (waits, waits_text) = (retry_waits(application), retry_waits_text(application));
     let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
     let behind = format!("the {} behind it wait", way.records());
     let is_broken = has_broken_record(focus.world());
@@ -169,7 +169,7 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
         FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !is_broken).then(|| {
             (
                 all_us,
-                hint.because(format!("they wait in the retry topics of {group}, for {words}")),
+                hint.because(format!("they wait in the retry topics of {group}, for {waits_text}")),
             )
         }),
         _ if failures == 0 || waits.is_empty() => None,
@@ -184,7 +184,7 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
         }
         _ => {
             let cause = hint.because(format!(
-                "{group} tries a record that fails again in place, after {words}, and {behind}"
+                "{group} tries a record that fails again in place, after {waits_text}, and {behind}"
             ));
             Some((all_us.max(failures * waits[0]), cause))
         }

@@ -60,7 +60,7 @@ pub enum RecordLook {
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordTitle {
     /// The text shown beside the record. If it is empty, the record is highlighted without a callout.
-    pub words: String,
+    pub text: String,
     /// Whether the text is a label that a lesson step has set.
     pub is_label: bool,
     /// The record's rank among the named records, in the order of sending and from 1. `None` if it is the only one.
@@ -133,11 +133,11 @@ impl Tile {
         }
     }
 
-    /// Highlights the tile with a frame. Unless `words` is empty, it is shown beside the tile and moves with it.
-    pub fn named(mut self, words: String) -> Self {
+    /// Highlights the tile with a frame. Unless `text` is empty, it is shown beside the tile and moves with it.
+    pub fn named(mut self, text: String) -> Self {
         self.is_quiet = false;
         self.title = Some(RecordTitle {
-            words,
+            text,
             is_label: true,
             rank: None,
         });
@@ -146,7 +146,7 @@ impl Tile {
 
     /// Removes the text beside the tile but keeps its highlight, for an additional tile of a named record.
     pub fn without_name(mut self) -> Self {
-        self.title.iter_mut().for_each(|title| title.words.clear());
+        self.title.iter_mut().for_each(|title| title.text.clear());
         self
     }
 

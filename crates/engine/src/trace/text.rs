@@ -68,7 +68,7 @@ pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) ->
 }
 
 fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
-    let word = match value {
+    let formatted = match value {
         FieldValue::Node(node) => style.node(node),
         FieldValue::Broker(broker) => style.node(broker.into()),
         FieldValue::Place(partition) => style.partition(partition),
@@ -80,10 +80,10 @@ fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
         FieldValue::Set(set) => style.names().brokers.list(&mut set.iter()),
         FieldValue::List(list) => style.names().brokers.list(&mut list.iter()),
         FieldValue::Nodes(set) => style.nodes(set),
-        FieldValue::Text(words) => return text.push_str(words),
+        FieldValue::Text(literal) => return text.push_str(literal),
         FieldValue::Reason(reason) => return text.push_str(style.reason(reason)),
     };
-    text.push_str(&word);
+    text.push_str(&formatted);
 }
 
 /// A type that a field of a fact can have.
@@ -151,14 +151,14 @@ fields! {
 impl Field for FailureWhy {
     #[inline(never)]
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
-        let words = match self {
+        let description = match self {
             FailureWhy::Poison => "it fails at every attempt",
             FailureWhy::Transient => "a random failure, another attempt may succeed",
             FailureWhy::Outage => "the service that it calls is down",
             FailureWhy::Unreadable => "its schema cannot read the record",
             FailureWhy::Follows => "an earlier record with its key is being retried",
         };
-        tell(name, FieldValue::Text(words));
+        tell(name, FieldValue::Text(description));
         tell("exception", FieldValue::Text(self.name()));
     }
 }

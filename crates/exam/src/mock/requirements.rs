@@ -125,7 +125,7 @@ pub fn brief(challenge: &Challenge) -> String {
         format!(
             "The sink “{}” needs {}.",
             database.name,
-            database.needs.words(challenge)
+            database.needs.description(challenge)
         )
     });
     format!(

@@ -20,12 +20,12 @@ pub(super) struct Performance {
 #[derive(Debug, Clone, Copy)]
 pub struct Criterion {
     /// The criterion as a sentence.
-    pub words: &'static str,
+    pub text: &'static str,
     is_met: fn(&Performance) -> bool,
 }
 
-const fn criterion(words: &'static str, is_met: fn(&Performance) -> bool) -> Criterion {
-    Criterion { words, is_met }
+const fn criterion(text: &'static str, is_met: fn(&Performance) -> bool) -> Criterion {
+    Criterion { text, is_met }
 }
 
 /// The criteria of each level, the lowest first. A candidate must meet all criteria of a level to reach it.
@@ -74,7 +74,7 @@ impl Performance {
     pub(super) fn next_level(&self) -> Option<(Level, Vec<&'static str>)> {
         RUBRIC.iter().find_map(|(level, criteria)| {
             let missed = criteria.iter().filter(|criterion| !(criterion.is_met)(self));
-            let missed: Vec<_> = missed.map(|criterion| criterion.words).collect();
+            let missed: Vec<_> = missed.map(|criterion| criterion.text).collect();
             (!missed.is_empty()).then_some((*level, missed))
         })
     }

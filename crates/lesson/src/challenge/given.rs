@@ -190,7 +190,7 @@ impl Challenge {
 impl DatabaseNeed {
     /// Describes the required data as a phrase that follows *needs*: `each click`.
     #[must_use]
-    pub fn words(self, challenge: &Challenge) -> String {
+    pub fn description(self, challenge: &Challenge) -> String {
         let Challenge { record, subject, .. } = challenge;
         match self {
             Self::Records => format!("each {record}"),

@@ -50,7 +50,7 @@ pub enum ControlKind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControlValue {
     /// The label shown on the page: `60 %`.
-    pub words: String,
+    pub label: String,
     /// The effects on the run, in the order they are applied.
     pub effects: Vec<ControlEffect>,
 }

@@ -129,7 +129,7 @@ fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<Contro
     }
 }
 
-/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ words = "none", do = "key:subject" }, 2, 4]`.
+/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ label = "none", do = "key:subject" }, 2, 4]`.
 fn read_values(
     control: &Table,
     list: &Value,
@@ -161,14 +161,14 @@ fn read_values(
     // A wrong `do` is wrong for most values, so only the first mistake is reported.
     let read = |(value, own): &(String, Option<Table>)| {
         let source = |name| own.as_ref().filter(|own| own.get(name).is_some()).unwrap_or(control);
-        let words = source("words").read_if_there("words", faults, Value::line)?;
+        let label = source("words").read_if_there("words", faults, Value::line)?;
         let effects = source("do").read("do", faults, |effects| read_effects(effects, value, known))?;
-        let words = words.unwrap_or(VALUE).replace(VALUE, value);
-        Ok(ControlValue { words, effects })
+        let label = label.unwrap_or(VALUE).replace(VALUE, value);
+        Ok(ControlValue { label, effects })
     };
     let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, Told>>()?;
     if let Some([one, other]) = values.windows(2).find(|pair| pair[0].effects == pair[1].effects) {
-        let (one, other) = (&one.words, &other.words);
+        let (one, other) = (&one.label, &other.label);
         let message = format!("\"{one}\" and \"{other}\" do the same: write {VALUE} in do, where the value belongs");
         return Err(faults.add(list.error(message)));
     }

@@ -24,8 +24,8 @@ fn world_at(at_us: Micros) -> World {
 #[test]
 fn a_value_takes_the_place_of_the_braces() {
     let share = control("name = 'N'\nslider = { from = 10, to = 35, by = 10 }\ndo = 'keys:hot:{}'\nwords = '{} %'");
-    let words: Vec<&str> = share.values().iter().map(|value| &*value.words).collect();
-    assert_eq!(words, ["10 %", "20 %", "30 %"]);
+    let labels: Vec<&str> = share.values().iter().map(|value| &*value.label).collect();
+    assert_eq!(labels, ["10 %", "20 %", "30 %"]);
     let [ControlEffect::Fixed(ControlChange::Setting(setting, value))] = &share.values()[1].effects[..] else {
         panic!("{share:?}");
     };
@@ -36,8 +36,8 @@ fn a_value_takes_the_place_of_the_braces() {
 fn a_value_can_have_its_own_words_and_effect() {
     let own = "[{ words = 'none', do = 'key:subject' }, 2, { value = 8, words = 'many' }]";
     let salts = control(&format!("name = 'N'\nchoice = {own}\ndo = 'key:salt:{{}}'"));
-    let words: Vec<&str> = salts.values().iter().map(|value| &*value.words).collect();
-    assert_eq!(words, ["none", "2", "many"]);
+    let labels: Vec<&str> = salts.values().iter().map(|value| &*value.label).collect();
+    assert_eq!(labels, ["none", "2", "many"]);
 }
 
 #[test]

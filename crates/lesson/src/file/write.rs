@@ -172,9 +172,9 @@ fn marked(text: &Text) -> String {
     let mut marked = String::new();
     for span in &text.0 {
         let _ = match span {
-            Span::Text(words) => marked.write_str(&escape_marks(words)),
-            Span::Code(words) => write!(marked, "`{words}`"),
-            Span::Emphasis(words) => write!(marked, "*{words}*"),
+            Span::Text(content) => marked.write_str(&escape_marks(content)),
+            Span::Code(content) => write!(marked, "`{content}`"),
+            Span::Emphasis(content) => write!(marked, "*{content}*"),
             Span::Term { term, shown } => write!(marked, "[{shown}]({term})"),
         };
     }
@@ -182,9 +182,9 @@ fn marked(text: &Text) -> String {
 }
 
 /// Escapes the characters that are markup in a lesson's text.
-pub(crate) fn escape_marks(words: &str) -> String {
+pub(crate) fn escape_marks(text: &str) -> String {
     let mut escaped = String::new();
-    for letter in words.chars() {
+    for letter in text.chars() {
         if matches!(letter, '`' | '*' | '[' | '\\') {
             escaped.push('\\');
         }

@@ -106,7 +106,7 @@ fn plain_text(events: &[Event]) -> String {
     let mut text = String::new();
     for event in events {
         text += match event {
-            Event::Text(words) | Event::Code(words) => words,
+            Event::Text(content) | Event::Code(content) => content,
             Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::TableCell) => " ",
             Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableHead | TagEnd::TableRow) => "\n",
             _ => "",

@@ -26,7 +26,7 @@ pub struct BranchLane {
     /// The furthest time that the user reached in the branch.
     pub until_us: Micros,
     /// The branch's first difference: `without "crash broker 3"`.
-    pub words: String,
+    pub label: String,
     /// The branch's timeline markers from the point of divergence on.
     pub marks: Vec<Mark>,
 }
@@ -43,7 +43,7 @@ impl Playback {
                     |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
                 Some(self.run().text_for(&one.actions.iter().find(is_own)?.command))
             };
-            let words = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
+            let label = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
                 (true, Some(its), _) => format!("with “{its}”"),
                 (true, None, Some(ours)) => format!("without “{ours}”"),
                 (true, None, None) => "before your change".to_owned(),
@@ -53,7 +53,7 @@ impl Playback {
             BranchLane {
                 from_us,
                 until_us,
-                words,
+                label,
                 marks: marks.filter(|mark| mark.at_us >= from_us).cloned().collect(),
             }
         };

@@ -4,7 +4,7 @@ use super::{Answer, Playback, Seek};
 use crate::guess::{Given, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
-use crate::units::in_words;
+use crate::units::natural_text;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
@@ -32,7 +32,7 @@ impl Later {
     }
 
     /// Formats the announcement, such as `8 seconds later` or `2 minutes later`.
-    pub fn words(self) -> String {
+    pub fn label(self) -> String {
         let seconds = (self.us + 500_000) / 1_000_000;
         let length = match seconds / 60 {
             0 | 1 => counted(seconds, "second"),
@@ -210,7 +210,7 @@ impl Playback {
         if metric.observe.is_vacant(self.run().world()) {
             return Some((&metric.name, "none".to_owned()));
         }
-        Some((&metric.name, in_words(value, metric.observe.observe.unit)))
+        Some((&metric.name, natural_text(value, metric.observe.observe.unit)))
     }
 
     /// Whether the summary of the lesson is shown in place of its last step.

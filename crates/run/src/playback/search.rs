@@ -16,7 +16,7 @@ const STRIDE_US: Micros = 20_000;
 pub(super) struct Search {
     goal: Goal,
     /// A description of the goal, for display.
-    words: String,
+    description: String,
     from_us: Micros,
 }
 
@@ -66,7 +66,7 @@ impl Playback {
 
     /// A description of the goal of the search in progress, if any.
     pub fn sought(&self) -> Option<&str> {
-        self.search.as_ref().map(|search| &*search.words)
+        self.search.as_ref().map(|search| &*search.description)
     }
 
     /// Takes the pending message for the user, such as why a search found nothing. Each message is returned once.
@@ -74,12 +74,16 @@ impl Playback {
         self.news.take()
     }
 
-    fn start_search(&mut self, goal: Goal, words: String) {
+    fn start_search(&mut self, goal: Goal, description: String) {
         self.player.set_playing(false);
         self.settle();
         let from_us = self.now();
         (self.seen, self.pause_at, self.later) = (Some(self.seen_so_far()), None, None);
-        self.search = Some(Search { goal, words, from_us });
+        self.search = Some(Search {
+            goal,
+            description,
+            from_us,
+        });
         self.seek = Some(Seek {
             from: from_us,
             to: self.span().max(from_us + MIN_US),
@@ -114,7 +118,7 @@ impl Playback {
         let until = clock_ms(end);
         self.news = Some(match search.goal {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
-            Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.words),
+            Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.description),
         });
         self.leap(search.from_us);
         self.go_to(search.from_us, false);

@@ -292,7 +292,7 @@ fn an_action_in_the_past_starts_a_branch_and_the_old_future_can_be_reached() {
     assert_eq!(times, [8, 50], "what the link has planned stays");
     let [lane] = &playback.lanes()[..] else { panic!() };
     assert_eq!((lane.from_us, lane.until_us), (8 * SECOND, 30 * SECOND));
-    assert_eq!(lane.words, "with “crash broker 1”");
+    assert_eq!(lane.label, "with “crash broker 1”");
     assert!(lane.marks.iter().any(|mark| mark.label == "you crash broker 1"));
     does(&mut playback, Intent::GoTo(25 * SECOND));
     assert_as_if_straight(&playback);
@@ -300,7 +300,7 @@ fn an_action_in_the_past_starts_a_branch_and_the_old_future_can_be_reached() {
 
     does(&mut playback, Intent::Return(0));
     assert_eq!(state(playback.run()), old);
-    assert_eq!(playback.lanes()[0].words, "with “crash broker 2”");
+    assert_eq!(playback.lanes()[0].label, "with “crash broker 2”");
     does(&mut playback, Intent::Return(0));
     assert_eq!((state(playback.run()), playback.lanes().len()), (new, 1));
 }

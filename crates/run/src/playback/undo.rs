@@ -167,7 +167,7 @@ impl Playback {
 
     /// Returns the description of an intent for undo, or `None` if the intent only looks at the run.
     fn text_for(&self, intent: &Intent) -> Option<String> {
-        let words = match intent {
+        let description = match intent {
             Intent::Act(command) => return Some(self.run().text_for(command)),
             Intent::Set(setting, _) => return Some(format!("the change of {setting}")),
             Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::SEED)),
@@ -187,6 +187,6 @@ impl Playback {
             Intent::Return(_) => "the change of branch",
             _ => return None,
         };
-        Some(words.to_owned())
+        Some(description.to_owned())
     }
 }

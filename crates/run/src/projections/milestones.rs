@@ -1,7 +1,7 @@
 //! Keeps the important events apart, so that thousands of fetches do not displace them.
 
 use crate::history::Mark;
-use crate::why::{Words, command_words_of};
+use crate::why::{Labels, executed_command_label};
 use partitura_engine::base::TopicId;
 use partitura_engine::trace::{CommandFact, Event, Fact, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
@@ -47,14 +47,14 @@ fn is_of_rows(fact: &Fact, topic: Option<TopicId>) -> bool {
 
 /// The timeline mark of an event, if it has one. `yours` is `true` if the user caused the event.
 #[must_use]
-pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
+pub fn mark_of(event: &Event, labels: &Labels, yours: bool) -> Option<Mark> {
     let (kind, label) = match event.fact {
         // The user's own action, which causes this command, already has a mark.
         Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,
-        Fact::Commanded(command) => of_command(command, yours, words),
+        Fact::Commanded(command) => of_command(command, yours, labels),
         fact => {
-            let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, words.topic))?;
-            let label = fill(label, words, &mut |name| match name {
+            let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, labels.topic))?;
+            let label = fill(label, labels, &mut |name| match name {
                 "node" => Some(FieldValue::Node(event.node)),
                 _ => fact.field(name),
             });
@@ -70,8 +70,8 @@ pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
 }
 
 #[inline(never)]
-fn of_command(command: CommandFact, yours: bool, words: &Words) -> (MarkKind, String) {
-    let label = command_words_of(command, words);
+fn of_command(command: CommandFact, yours: bool, labels: &Labels) -> (MarkKind, String) {
+    let label = executed_command_label(command, labels);
     match (command.is_fault(), yours) {
         (true, true) => (MarkKind::Fault, format!("you {label}")),
         (true, false) => (MarkKind::Fault, label),
@@ -83,7 +83,7 @@ fn of_command(command: CommandFact, yours: bool, words: &Words) -> (MarkKind, St
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::why::command_words;
+    use crate::why::command_label;
     use partitura_engine::base::{BrokerId, BrokerIds, Dictionary, NodeId, PartitionId};
     use partitura_engine::sim::Command;
     use partitura_engine::trace::{Election, Names, ProcessFault};
@@ -107,7 +107,7 @@ mod tests {
             topics: &[],
             brokers: BrokerIds::PLAIN,
         };
-        super::mark_of(event, &Words { names, topic }, yours)
+        super::mark_of(event, &Labels { names, topic }, yours)
     }
 
     #[test]
@@ -166,9 +166,9 @@ mod tests {
             topics: &[],
             brokers: BrokerIds::PLAIN,
         };
-        let words = Words { names, topic: None };
+        let labels = Labels { names, topic: None };
         assert_eq!(
-            command_words(&Command::Unregister(BrokerId(3)), &words),
+            command_label(&Command::Unregister(BrokerId(3)), &labels),
             "unregister broker 3"
         );
     }

@@ -24,7 +24,7 @@ use crate::headline::Headline;
 use crate::history::{History, Mark};
 use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
-use crate::why::Words;
+use crate::why::Labels;
 use captions::Captions;
 use clients::ClientActivity;
 use failed_records::FailedRecords;
@@ -136,7 +136,7 @@ impl Projections {
     /// steps, and `story` lists the records that the lesson points at.
     pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], story: &[RecordName]) {
         let topic = world.topic_id();
-        let words = Words {
+        let wording = Labels {
             names: world.world().names(),
             topic,
         };
@@ -209,7 +209,7 @@ impl Projections {
                 self.headline = headline;
             }
             self.absorb_of_shown(event, world, group);
-            self.note_marks(event, &words, yours);
+            self.note_marks(event, &wording, yours);
             match event.fact {
                 Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
                     if Some(partition.topic) == topic =>
@@ -230,7 +230,7 @@ impl Projections {
                         offset: base_offset,
                     });
                 }
-                Fact::BrokerUnfenced { broker } => self.back(event, broker, words.names.brokers),
+                Fact::BrokerUnfenced { broker } => self.back(event, broker, wording.names.brokers),
                 _ => {}
             }
         }
@@ -281,8 +281,8 @@ impl Projections {
     }
 
     #[inline(never)]
-    fn note_marks(&mut self, event: &Event, words: &Words, yours: bool) {
-        if let Some(mark) = mark_of(event, words, yours) {
+    fn note_marks(&mut self, event: &Event, wording: &Labels, yours: bool) {
+        if let Some(mark) = mark_of(event, wording, yours) {
             self.history.mark(mark);
         }
         if let Some((kind, label)) = self.lasting.begins(event) {

@@ -40,7 +40,7 @@ impl Reasons {
 
     /// Returns the reason for the rebalance that event `id` caused, such as `consumer 4 joined` or
     /// `consumer 2 timed out`.
-    pub fn words(&self, id: EventId) -> String {
+    pub fn label(&self, id: EventId) -> String {
         let found = self.kept.iter().find(|(of, _)| *of == id);
         let Some((_, Reason(before, who, after))) = found else {
             return "reason forgotten".to_owned();

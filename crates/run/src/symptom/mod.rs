@@ -23,7 +23,7 @@ pub use kind::{Severity, SymptomArea, SymptomKind};
 use crate::Run;
 use crate::projections::Projections;
 use crate::projections::watch::SymptomWatch;
-use crate::why::Words;
+use crate::why::Labels;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Focus, ProcessState};
@@ -275,11 +275,11 @@ impl Observed<'_> {
 
     /// Returns the display name of a node, such as `broker 2` or `consumer 1`.
     fn name(&self, node: NodeId) -> String {
-        let words = Words {
+        let labels = Labels {
             names: self.world.names(),
             topic: self.world.topic_id(),
         };
-        words.node(node)
+        labels.node(node)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Presents the chain of causes of an event, with repetitions collapsed and the reason why the chain ends.
 
-use super::{Words, sentence, subject};
+use super::{Labels, sentence, subject};
 use partitura_engine::base::{EventId, Micros, NodeId};
 use partitura_engine::trace::{Event, Fact};
 use partitura_format::capitalised;
@@ -66,7 +66,7 @@ impl Why {
     /// Explains a chain that starts with the event in question. `is_yours` returns whether the user caused an event,
     /// rather than the scenario.
     #[must_use]
-    pub fn new(chain: &[Event], words: &Words, is_yours: impl Fn(&Event) -> bool) -> Self {
+    pub fn new(chain: &[Event], labels: &Labels, is_yours: impl Fn(&Event) -> bool) -> Self {
         let end = match chain.last() {
             Some(last) if last.cause != 0 => ChainEnd::Forgotten,
             Some(last) if matches!(last.fact, Fact::Commanded(_)) => ChainEnd::Done,
@@ -75,8 +75,8 @@ impl Why {
         let told = |event: &Event| {
             let sentence = format!(
                 "{} {}",
-                subject(event, is_yours(event), words),
-                sentence(&event.fact, words)
+                subject(event, is_yours(event), labels),
+                sentence(&event.fact, labels)
             );
             ChainLink::Cause(Cause {
                 id: event.id,

@@ -6,9 +6,9 @@ use partitura_engine::wire::Api;
 const TOPIC: TopicId = TopicId(0);
 const P2: PartitionId = PartitionId { topic: TOPIC, index: 2 };
 
-fn with_words<T>(use_words: impl Fn(&Words) -> T) -> T {
+fn with_labels<T>(use_words: impl Fn(&Labels) -> T) -> T {
     let (dictionary, topics) = (Dictionary::default(), ["worldcup".into()]);
-    use_words(&Words {
+    use_words(&Labels {
         names: Names {
             dictionary: &dictionary,
             topics: &topics,
@@ -31,7 +31,7 @@ fn event(id: u64, node: NodeId, fact: Fact) -> Event {
 /// Explains a chain given in the order of time. The trace returns the newest event first.
 fn why(mut chain: Vec<Event>) -> Why {
     chain.reverse();
-    with_words(|words| Why::new(&chain, words, |_| true))
+    with_labels(|labels| Why::new(&chain, labels, |_| true))
 }
 
 fn sentences(why: &Why) -> Vec<String> {
@@ -129,7 +129,7 @@ fn a_long_chain_keeps_its_start_and_its_end() {
 #[test]
 fn a_chain_with_forgotten_causes_ends_as_forgotten() {
     let lost = event(900, NodeId::Broker(3), Fact::ProcessCrashed);
-    let why = with_words(|words| Why::new(&[lost], words, |_| false));
+    let why = with_labels(|labels| Why::new(&[lost], labels, |_| false));
     assert_eq!((why.links.len(), why.end), (1, ChainEnd::Forgotten));
 }
 
@@ -142,7 +142,7 @@ fn shrinking_and_expanding_an_isr_have_different_sentences() {
             from: set(from),
             to: set(to),
         };
-        with_words(|words| sentence(&fact, words))
+        with_labels(|labels| sentence(&fact, labels))
     };
     assert_eq!(
         proposed(&[1, 2, 3], &[1, 2]),
@@ -168,7 +168,9 @@ fn fenced_after(what: &[(NodeId, u64, Fact)]) -> Vec<String> {
     };
     let fence = trace.record(9_000_001, NodeId::Controller(1), heartbeat, fact);
     let fence = *trace.get(fence).unwrap();
-    sentences(&with_words(|words| Why::new(&chain(&trace, &fence), words, |_| true)))
+    sentences(&with_labels(|labels| {
+        Why::new(&chain(&trace, &fence), labels, |_| true)
+    }))
 }
 
 #[test]
@@ -197,12 +199,12 @@ fn every_event_of_a_run_has_a_non_empty_sentence() {
     let scenario = partitura_lesson::Scenario::built_in("world-cup").unwrap();
     let mut world = partitura_engine::sim::World::new(&scenario.setup);
     world.run_until(20_000_000);
-    let words = Words {
+    let labels = Labels {
         names: world.names(),
         topic: world.first().topic_id(),
     };
     for event in world.trace().since(0) {
-        let text = sentence(&event.fact, &words);
+        let text = sentence(&event.fact, &labels);
         assert!(
             !text.is_empty() && !text.contains(['?', '{']),
             "{text}: {:?}",

@@ -33,15 +33,15 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of
         let lit = lamp.alert.map(|_| severity_ink(lamp.severity()));
         shapes.extend(frame_with_lamp(frame, lit));
         shapes.extend(captions(lamp, frame).into_iter().map(Shape::Text));
-        if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
+        if let (Some(alert), Some(ink), Some(description)) = (lamp.alert, lit, lamp.sentence()) {
             let end = Point::new(frame.x, frame.centre().y);
             wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
             let (id, why) = (
                 format!("why-{}", lamp.metric.name()),
                 Click::on(Target::Cause(alert.event)),
             );
-            sheet.thing(id, frame, format!("{words} Why?"), why);
-            sheet.say(words);
+            sheet.thing(id, frame, format!("{description} Why?"), why);
+            sheet.say(description);
         }
     }
     sheet.layer("lamp-wires", wires);

@@ -44,7 +44,7 @@ pub struct DrawingRequest<'a> {
     /// The user's choices of what to show.
     pub choices: &'a Choices,
     /// Whether the caller reads [`Drawing::sentences`]. If not, a view may skip building them.
-    pub wants_words: bool,
+    pub wants_description: bool,
 }
 
 /// Custom animation for a view whose records do not just follow the edges of its sheet and the routes of its tiles.

@@ -65,7 +65,7 @@ impl<'r> Sheet<'r> {
         motion.begin(size, run.now(), speed);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
         let followed = request.choices.record.as_ref().filter(|_| !playback.is_asking());
-        let followed = followed.map(|name| (name, Some(name.words())));
+        let followed = followed.map(|name| (name, Some(name.label())));
         let pointed = shown.pointed.records.iter().map(|(name, label)| (name, label.clone()));
         let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
         for (id, label) in pointed
@@ -86,7 +86,7 @@ impl<'r> Sheet<'r> {
             .filter(|id| named.iter().all(|(other, _)| other != id));
         named.extend(on_its_way.map(|(key, sequence)| {
             let subject = shown.palette.text(key).to_owned();
-            ((key, sequence), Some(RecordName { subject, sequence }.words()))
+            ((key, sequence), Some(RecordName { subject, sequence }.label()))
         }));
         let step = playback.step().filter(|_| playback.is_lesson());
         let of_step = step.into_iter().flat_map(|step| &step.highlight);
@@ -180,22 +180,22 @@ impl<'r> Sheet<'r> {
         self.kept_clear.push(rect);
     }
 
-    /// Adds a clickable element with the id `part-NAME`, which a step can highlight as `part NAME`. `words` is a
+    /// Adds a clickable element with the id `part-NAME`, which a step can highlight as `part NAME`. `description` is a
     /// sentence for its tooltip and for the picture's description.
-    pub(crate) fn part(&mut self, name: &str, rect: Rect, words: String, click: Click) {
+    pub(crate) fn part(&mut self, name: &str, rect: Rect, description: String, click: Click) {
         self.part_place(name, rect);
-        self.say(words.clone());
-        self.thing(format!("part-{name}"), rect, words, click);
+        self.say(description.clone());
+        self.thing(format!("part-{name}"), rect, description, click);
     }
 
     /// Adds an element that can be clicked, or only has a tooltip. `id` must be unique in the drawing.
-    pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, click: Click) -> &mut Thing {
+    pub(crate) fn thing(&mut self, id: String, rect: Rect, description: String, click: Click) -> &mut Thing {
         let index = self.drawing.things.len();
         self.drawing.things.push(Thing {
             id,
             click,
             rect,
-            words,
+            description,
             metrics: String::new(),
             value: None,
         });

@@ -21,7 +21,7 @@ pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), 
         shown: &shown,
         size,
         choices,
-        wants_words: true,
+        wants_description: true,
     };
     DrawnView::of(view).unwrap().draw(request, &mut Motion::default())
 }

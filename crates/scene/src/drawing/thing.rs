@@ -56,7 +56,7 @@ pub struct Thing {
     /// The element's bounding box.
     pub rect: Rect,
     /// A description of the element and its state, for the tooltip and for screen readers.
-    pub words: String,
+    pub description: String,
     /// Additional text that changes with each record. A screen reader gets it only during a pause, because it restarts
     /// whenever an element's name changes.
     pub metrics: String,

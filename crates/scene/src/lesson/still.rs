@@ -93,7 +93,7 @@ impl StepPictures {
             shown: &ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
             size,
             choices: &choices,
-            wants_words: true,
+            wants_description: true,
         };
         let drawing = view.draw(request, Motion::default().at(0.0, true, false));
         Ok(drawing.still(playback.run()))

@@ -39,7 +39,7 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
 
 /// The target's name in a sentence, such as `partition 3` or `broker 1`.
 #[must_use]
-pub fn words(target: Target, ids: &BrokerIds) -> String {
+pub fn target_name(target: Target, ids: &BrokerIds) -> String {
     match target {
         Target::Partition(index) | Target::Leader(index) | Target::HighWatermark(index) => format!("partition {index}"),
         Target::Broker(broker) => format!("broker {}", ids.of(broker)),

@@ -8,7 +8,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use partitura_format::clock_us;
 use partitura_run::Run;
-use partitura_run::why::{ChainLink, PermissionStatus, Why, Words, chain, sentence, subject};
+use partitura_run::why::{ChainLink, Labels, PermissionStatus, Why, chain, sentence, subject};
 use std::rc::Rc;
 
 /// An event as text.
@@ -48,10 +48,10 @@ pub struct Explanation {
 /// The causes of an event, as far as the trace still has them.
 pub fn explain(run: &Run, event: &Event) -> Explanation {
     let world = run.focus();
-    let words = words(world);
+    let naming = event_naming(world);
     let mut chain = chain(world.trace(), event);
     let right = PermissionStatus::behind(&mut chain, world.world());
-    let why = Why::new(&chain, &words, |event| is_yours(event, run));
+    let why = Why::new(&chain, &naming, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {
         ChainLink::Cause(cause) => Some(cause),
         ChainLink::Fold { .. } => None,
@@ -106,8 +106,8 @@ fn row(event: &Event, run: &Run) -> EventRow {
     EventRow {
         id: event.id,
         moment: format!("{moment}{micros}"),
-        who: subject(event, is_yours(event, run), &words(run.focus())),
-        what: sentence(&event.fact, &words(run.focus())),
+        who: subject(event, is_yours(event, run), &event_naming(run.focus())),
+        what: sentence(&event.fact, &event_naming(run.focus())),
     }
 }
 
@@ -116,8 +116,8 @@ pub(crate) fn said(event: &Event, run: &Run) -> String {
     format!("{} {}", row.who, row.what)
 }
 
-fn words(world: Focus<'_>) -> Words<'_> {
-    Words {
+fn event_naming(world: Focus<'_>) -> Labels<'_> {
+    Labels {
         names: world.world().names(),
         topic: world.topic_id(),
     }

@@ -38,7 +38,7 @@ impl LessonSettings {
             }
         }
         for (setting, name) in others {
-            let words = format!("{} of {name}", setting.name);
+            let label = format!("{} of {name}", setting.name);
             let (is_of_topic, is_there) = (
                 setting.scope() == Scope::Topic,
                 run.world().setup().names(setting.scope()).contains(&&*name),
@@ -48,8 +48,8 @@ impl LessonSettings {
             } else {
                 (None, Some(name))
             };
-            if is_there && own.elsewhere.iter().all(|(_, other)| *other != words) {
-                own.elsewhere.push((Selection { topic, group }, words));
+            if is_there && own.elsewhere.iter().all(|(_, other)| *other != label) {
+                own.elsewhere.push((Selection { topic, group }, label));
             }
         }
         let is_played = scenario.variants.iter().map(|variant| {
@@ -174,7 +174,7 @@ mod tests {
                 .flat_map(|variant| &variant.settings)
                 .map(|(scoped, _)| scoped);
             for ScopedSetting { setting, of } in of_controls.chain(of_variants) {
-                let is_named = |(_, words): &(Selection, String)| words.starts_with(&format!("{} of ", setting.name));
+                let is_named = |(_, label): &(Selection, String)| label.starts_with(&format!("{} of ", setting.name));
                 let is_offered = own.shown.contains(setting) || own.elsewhere.iter().any(is_named);
                 // A group that only a variant has cannot be chosen yet.
                 let is_there = |name: &str| lesson.setup.names(setting.scope()).contains(&name);

@@ -46,21 +46,21 @@ macro_rules! lines {
 lines! {
     SENT "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
     ACKNOWLEDGED "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
-    REFUSED (Refused.words()) (Refused.about()) Some(LedgerColumn::Refused), true;
+    REFUSED (Refused.label()) (Refused.about()) Some(LedgerColumn::Refused), true;
     RETRIED_RECORDS "retried by producers" "sent more than once, not counting consumers’ retries"
         Some(LedgerColumn::Retried), false;
-    DUPLICATED (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
-    LOST (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
+    DUPLICATED (StoredTwice.label()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
+    LOST (Lost.label()) (Lost.about()) Some(LedgerColumn::Lost), true;
     LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
     SKIPPED "skipped" "the application could not process them" None, true;
     LOST_IN_RETRY "lost after a failure" "committed, but in no retry topic or DLQ" None, true;
     UNPROCESSED "lag" "stored, and not processed yet" None, false;
     P99_US "latency" "99 of 100 are processed this soon after send()" None, false;
     EFFECTS "took effect" "each counted once" None, false;
-    REDELIVERED (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
+    REDELIVERED (ProcessedTwice.label()) (ProcessedTwice.about()) None, true;
     EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
     IN_RETRY "in retry topics" "they wait for their next attempt" None, false;
-    DEAD_LETTERS (InDeadLetters.words()) (InDeadLetters.about()) None, false;
+    DEAD_LETTERS (InDeadLetters.label()) (InDeadLetters.about()) None, false;
     ABORTED_RECORDS "aborted" "read_committed consumers do not get them" None, false;
     REMOVED "removed from the log" "by retention, compaction or DeleteRecords" None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;
@@ -296,12 +296,12 @@ impl Trial {
 
 /// The text without its markup.
 fn plain(text: &Text) -> String {
-    let words = |span: &Span| match span {
-        Span::Text(words) | Span::Code(words) | Span::Emphasis(words) | Span::Term { shown: words, .. } => {
-            words.clone()
+    let content = |span: &Span| match span {
+        Span::Text(content) | Span::Code(content) | Span::Emphasis(content) | Span::Term { shown: content, .. } => {
+            content.clone()
         }
     };
-    text.0.iter().map(words).collect()
+    text.0.iter().map(content).collect()
 }
 
 /// Settings offered as trials, the best-known one first.

@@ -86,9 +86,9 @@ fn lines(metrics: ExternalMetrics, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
     let fault = |id, outcome: DeliveryOutcome, records| VerdictLine {
         is_fault: metrics.outcomes[outcome] > 0,
         records,
-        ..line(id, outcome.words(), outcome.about(), metrics.outcomes[outcome])
+        ..line(id, outcome.label(), outcome.about(), metrics.outcomes[outcome])
     };
-    let suspected = |id, how: Repeat| line(id, how.words(), how.about(), metrics.repeats(how));
+    let suspected = |id, how: Repeat| line(id, how.label(), how.about(), metrics.repeats(how));
     let mut lines = vec![
         line(
             "acknowledged",

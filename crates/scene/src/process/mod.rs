@@ -1,8 +1,8 @@
 //! The state of a process as labels, colours and buttons, shared by all views and menus.
 
 pub mod history;
+mod labels;
 mod look;
-mod words;
 
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};

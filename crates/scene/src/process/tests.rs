@@ -107,10 +107,10 @@ fn the_switch_starts_what_is_gone_resumes_what_is_paused_and_kills_the_rest() {
 
 #[test]
 fn simple_words_do_not_say_how_a_process_has_ended() {
-    let words = |process, is_busy| ProcessStatus::from_work(process, is_busy).simple_words();
-    assert_eq!(words(ProcessState::Running, true), "works");
-    assert_eq!(words(ProcessState::ShuttingDown, false), "waits");
-    assert_eq!(words(ProcessState::Paused, true), "paused");
-    assert_eq!(words(ProcessState::Stopped, true), "down");
-    assert_eq!(words(ProcessState::DiskLost, false), "down");
+    let label = |process, is_busy| ProcessStatus::from_work(process, is_busy).simple_label();
+    assert_eq!(label(ProcessState::Running, true), "works");
+    assert_eq!(label(ProcessState::ShuttingDown, false), "waits");
+    assert_eq!(label(ProcessState::Paused, true), "paused");
+    assert_eq!(label(ProcessState::Stopped, true), "down");
+    assert_eq!(label(ProcessState::DiskLost, false), "down");
 }

@@ -8,8 +8,8 @@ use partitura_run::units::with_unit;
 
 /// The metrics that a teacher can show instead of the lag, each with its label on the slide.
 const OTHERS: [(&str, &Measure); 4] = [
-    (DeliveryOutcome::Lost.words(), Measure::LOST),
-    (DeliveryOutcome::StoredTwice.words(), Measure::DUPLICATED),
+    (DeliveryOutcome::Lost.label(), Measure::LOST),
+    (DeliveryOutcome::StoredTwice.label(), Measure::DUPLICATED),
     ("Out of order", Measure::OUT_OF_ORDER),
     ("Latency p99", Measure::P99_US),
 ];

@@ -217,8 +217,9 @@ impl Rows {
         let width = self.width;
         let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SYMBOL_PX / 2.0;
         let is_symptom = |placed: &PlacedMark| is_symptom(&placed.mark);
-        let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_symptom(&self.placed[**place]);
-        if let Some(place) = lasts.iter().find(without_words).copied() {
+        let fits_without_label =
+            |place: &&usize| end(&self.placed[**place]) <= left && !is_symptom(&self.placed[**place]);
+        if let Some(place) = lasts.iter().find(fits_without_label).copied() {
             self.placed[place].labelled = false;
             let row = self.placed[place].row;
             return Some(Spot { row, left, more: 0 });

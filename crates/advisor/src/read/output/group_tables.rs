@@ -105,9 +105,9 @@ impl<'a> Reader<'a> {
             (" has no active members", GroupState::Empty),
             (" is rebalancing", GroupState::Rebalancing),
         ];
-        let notice = notices.into_iter().find_map(|(words, state)| {
+        let notice = notices.into_iter().find_map(|(phrase, state)| {
             let name = rest
-                .split_once(words)?
+                .split_once(phrase)?
                 .0
                 .strip_prefix(['\'', '`', '‘'])?
                 .strip_suffix(['\'', '`', '’'])?;

@@ -119,17 +119,17 @@ measures! { |s|
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
     refused (RunOrPartition) "records that failed, as the application was told"
-        [RECORDS (Refused.words()) Less] = s.ledger().outcomes.refused;
+        [RECORDS (Refused.label()) Less] = s.ledger().outcomes.refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log, also those of applications and \
         systems"
-        [RECORDS (Lost.words()) Less] = s.ledger().outcomes.lost;
+        [RECORDS (Lost.label()) Less] = s.ledger().outcomes.lost;
     duplicated (RunOrPartition) "records that are in the leader’s log more than once, also those of applications and \
                                  systems"
-        [RECORDS (StoredTwice.words()) Less] = s.ledger().outcomes.stored_twice;
+        [RECORDS (StoredTwice.label()) Less] = s.ledger().outcomes.stored_twice;
     retried_records (RunOrPartition) "records that producers sent more than once. Retries of an application do not \
         count" [RECORDS "retried by producers" Less] = s.ledger().retried;
     redelivered (Run) "how often the group processed a record again, for example one that was not committed before a \
-        crash" [RECORDS (ProcessedTwice.words()) Less] = s.effects().repeated + s.effects().ignored;
+        crash" [RECORDS (ProcessedTwice.label()) Less] = s.effects().repeated + s.effects().ignored;
     lost_by_group (RunOrPartition) "records that the group will never read: auto.offset.reset skipped them, or the \
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
     lost_in_retry (Run) "records that a retry topic or the DLQ has lost, or that never arrived there. Their originals \

@@ -78,18 +78,18 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
 #[cold]
 fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     let name = forms[0].name();
-    let words: Vec<&str> = forms
+    let patterns: Vec<&str> = forms
         .iter()
         .filter_map(|form| Some(form.pattern.split_once(':')?.1))
         .collect();
-    if words.is_empty() {
+    if patterns.is_empty() {
         let verb = name.split('-').next().unwrap_or_default();
         return format!("{name} {verb}s all, and not {}", shorten(rest));
     }
-    if !words.iter().any(|word| word.contains('{')) {
-        return format!("{name} takes {}, not {}", words.join(" or "), shown(rest));
+    if !patterns.iter().any(|pattern| pattern.contains('{')) {
+        return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
-    let places = || words.iter().map(|word| word.split(':').count());
+    let places = || patterns.iter().map(|pattern| pattern.split(':').count());
     let (least, most) = (places().min().unwrap_or(1), places().max().unwrap_or(1));
     // If the forms differ in length, the message does not count the leading values that all of them share.
     let first = if least == most { 0 } else { least - 1 };

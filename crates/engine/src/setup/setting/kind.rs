@@ -111,9 +111,9 @@ impl SettingKind {
                 format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us))
             }
             SettingKind::Switch => "true or false".to_owned(),
-            SettingKind::Choice(words) => match words {
+            SettingKind::Choice(options) => match options {
                 [head @ .., last] if !head.is_empty() => format!("{} or {last}", head.join(", ")),
-                _ => words.concat(),
+                _ => options.concat(),
             },
             SettingKind::Distribution => KeyDistribution::ALLOWED.to_owned(),
             SettingKind::Form(form) => form.allowed.to_owned(),
@@ -141,7 +141,7 @@ impl SettingKind {
             SettingKind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
             SettingKind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
             SettingKind::Switch => (place(&["false", "true"], text)?, 0, 1),
-            SettingKind::Choice(words) => (place(words, text)?, 0, u64::MAX),
+            SettingKind::Choice(options) => (place(options, text)?, 0, u64::MAX),
             _ => return is_legal_name(text).then(|| SettingValue::Text(text.to_owned())),
         };
         (min..=max).contains(&number).then_some(SettingValue::Number(number))
@@ -153,16 +153,16 @@ impl SettingKind {
             (_, SettingValue::Text(text)) => text,
             (SettingKind::Millis { .. }, SettingValue::Number(us)) => decimal::format(us, 3),
             (SettingKind::Switch, SettingValue::Number(n)) => (n != 0).to_string(),
-            (SettingKind::Choice(words), SettingValue::Number(n)) => {
-                words.get(n as usize).copied().unwrap_or_default().to_owned()
+            (SettingKind::Choice(options), SettingValue::Number(n)) => {
+                options.get(n as usize).copied().unwrap_or_default().to_owned()
             }
             (_, SettingValue::Number(n)) => n.to_string(),
         }
     }
 }
 
-fn place(words: &[&str], text: &str) -> Option<u64> {
-    words.iter().position(|word| *word == text).map(|place| place as u64)
+fn place(options: &[&str], text: &str) -> Option<u64> {
+    options.iter().position(|word| *word == text).map(|place| place as u64)
 }
 
 /// Returns the message for an invalid text.

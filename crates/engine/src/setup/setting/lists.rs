@@ -219,16 +219,16 @@ impl Written for Vec<LoosePart> {
 
     fn write(&self) -> String {
         list(&mut self.iter().map(|part| {
-            let words = [part.kind.name(), &part.name].into_iter();
-            let words: Vec<&str> = words.chain(part.writes.iter().map(String::as_str)).collect();
-            words.join(":")
+            let fields = [part.kind.name(), &part.name].into_iter();
+            let fields: Vec<&str> = fields.chain(part.writes.iter().map(String::as_str)).collect();
+            fields.join(":")
         }))
     }
 }
 
 fn read_loose_part(text: &str) -> Option<LoosePart> {
-    let words: Vec<&str> = text.split(':').map(str::trim).collect();
-    let [kind, name, writes @ ..] = &words[..] else {
+    let fields: Vec<&str> = text.split(':').map(str::trim).collect();
+    let [kind, name, writes @ ..] = &fields[..] else {
         return None;
     };
     let kind = PartKind::ALL.into_iter().find(|known| known.name() == *kind)?;
@@ -237,7 +237,7 @@ fn read_loose_part(text: &str) -> Option<LoosePart> {
         PartKind::Producers | PartKind::Database => writes.is_empty(),
         PartKind::Consumers | PartKind::StreamStep => writes.len() <= Limits::MAX_TOPICS,
     };
-    (is_possible && words[1..].iter().all(|name| is_group_name(name))).then(|| LoosePart {
+    (is_possible && fields[1..].iter().all(|name| is_group_name(name))).then(|| LoosePart {
         kind,
         name: (*name).to_owned(),
         writes: writes.iter().map(|name| (*name).to_owned()).collect(),

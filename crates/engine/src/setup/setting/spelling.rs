@@ -29,11 +29,11 @@ const SIZES: [(&str, u64); 5] = [
 /// Converts `text` from another program's notation to that of the settings catalogue. Returns any other text unchanged.
 pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
     let other = match setting.kind {
-        SettingKind::Choice(words) if setting.name == "replica.selector.class" => {
+        SettingKind::Choice(options) if setting.name == "replica.selector.class" => {
             let class = text.trim().trim_start_matches("org.apache.kafka.common.replica.");
-            choice(words, if class.is_empty() { "none" } else { class }).map(str::to_owned)
+            choice(options, if class.is_empty() { "none" } else { class }).map(str::to_owned)
         }
-        SettingKind::Choice(words) => choice(words, text.trim()).map(str::to_owned),
+        SettingKind::Choice(options) => choice(options, text.trim()).map(str::to_owned),
         SettingKind::Switch => choice(&["true", "false"], text.trim()).map(str::to_owned),
         SettingKind::Number { .. } if is_in_bytes(setting.name) => size(text.trim()),
         SettingKind::Millis { .. } => millis(text.trim()),
@@ -44,9 +44,9 @@ pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
 }
 
 /// Finds the option that matches `text`. Like Kafka, ignores case and reads -1 as `all`.
-fn choice(words: &[&'static str], text: &str) -> Option<&'static str> {
+fn choice(options: &[&'static str], text: &str) -> Option<&'static str> {
     let text = if text == "-1" { "all" } else { text };
-    words.iter().find(|word| word.eq_ignore_ascii_case(text)).copied()
+    options.iter().find(|word| word.eq_ignore_ascii_case(text)).copied()
 }
 
 fn is_in_bytes(setting: &str) -> bool {

@@ -115,12 +115,15 @@ fn refused<Config>(
     config: &Config,
 ) -> Result<(), SetupProblem> {
     let applies = |(libraries, .., has): &&Refusal<Config>| libraries.contains(&library) && has(config);
-    table.iter().find(applies).map_or(Ok(()), |(_, setting, words, _)| {
-        problem(
-            [setting, choice],
-            format!("{} {words}: change that, or {choice}", library.name()),
-        )
-    })
+    table
+        .iter()
+        .find(applies)
+        .map_or(Ok(()), |(_, setting, description, _)| {
+            problem(
+                [setting, choice],
+                format!("{} {description}: change that, or {choice}", library.name()),
+            )
+        })
 }
 
 pub(super) fn consumer(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
@@ -137,7 +140,7 @@ fn not_played_of<Part>(table: &[NotPlayed<Part>], library: ClientLibrary, part: 
     let own = table
         .iter()
         .filter(|(libraries, _, matters)| libraries.contains(&library) && matters(part));
-    own.map(|(_, words, _)| format!("Not played: the real {} {words}", library.name()))
+    own.map(|(_, description, _)| format!("Not played: the real {} {description}", library.name()))
         .collect()
 }
 

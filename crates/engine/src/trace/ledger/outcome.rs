@@ -23,7 +23,7 @@ pub enum DeliveryOutcome {
 impl DeliveryOutcome {
     /// The outcome's name on the screen and in the terminal. It can follow a number: `3 records stored twice`.
     #[must_use]
-    pub const fn words(self) -> &'static str {
+    pub const fn label(self) -> &'static str {
         self.row().0
     }
 
@@ -62,7 +62,7 @@ pub enum Repeat {
 impl Repeat {
     /// The name of this kind of duplicate on the screen and in the terminal.
     #[must_use]
-    pub const fn words(self) -> &'static str {
+    pub const fn label(self) -> &'static str {
         self.row().0
     }
 
@@ -75,7 +75,7 @@ impl Repeat {
     const fn row(self) -> (&'static str, &'static str) {
         match self {
             Self::Retry => (
-                DeliveryOutcome::StoredTwice.words(),
+                DeliveryOutcome::StoredTwice.label(),
                 "a retry after an error or no answer",
             ),
             Self::SameTimestamp => ("equal, same timestamp", "maybe a duplicate, but no retry was seen"),

@@ -48,7 +48,7 @@ fn red(playback: &Playback) -> Vec<String> {
         .flat_map(|replica| &replica.readers)
         .flat_map(|reader| &reader.counts);
     let faults = counts.filter(|count| count.fault.is_some());
-    red.extend(faults.map(|count| format!("reader: {}", count.words)));
+    red.extend(faults.map(|count| format!("reader: {}", count.label)));
     red
 }
 

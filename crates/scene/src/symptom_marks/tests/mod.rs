@@ -174,9 +174,9 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
     assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
     assert_eq!(moment.log().topics[0].marks.partitions[&1].label, label);
     let system = moment.system();
-    let words = |part: &str| system.thing(&format!("part-{part}")).words.clone();
-    assert!(words("producers of events").contains(&format!("{waiting} records wait for broker 1")));
-    assert_eq!(words("broker 1"), "Broker 1: cut off, fenced.");
+    let description = |part: &str| system.thing(&format!("part-{part}")).description.clone();
+    assert!(description("producers of events").contains(&format!("{waiting} records wait for broker 1")));
+    assert_eq!(description("broker 1"), "Broker 1: cut off, fenced.");
     assert!(system.says("✕ not writable"));
 }
 

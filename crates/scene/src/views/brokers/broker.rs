@@ -1,6 +1,6 @@
 //! Draws a broker's column with its name, state, session, load, and roles as coordinator or controller.
 
-use super::{Cluster, words};
+use super::{Cluster, descriptions};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::Session;
@@ -56,10 +56,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let version = version.filter(|_| sheet.world.uses_versions()).map(KafkaVersion::name);
     if let Some(word) = state {
         let is_fenced = !broker.unfenced && !matches!(status, ProcessStatus::Fenced | ProcessStatus::Removed);
-        let short = line(&word).strong().or(line(&status.simple_words()).strong(), space);
+        let short = line(&word).strong().or(line(&status.simple_label()).strong(), space);
         let whole = if let Some(version) = version {
             let both = |word: &str| line(&format!("{version}, {word}")).strong();
-            both(&word).or(both(&status.simple_words()).or(short, space), space)
+            both(&word).or(both(&status.simple_label()).or(short, space), space)
         } else if is_fenced {
             line(&format!("{word}, fenced")).strong().or(short, space)
         } else {
@@ -71,7 +71,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     } else if let Some(permille) = load {
         shapes.extend(load_gauge(permille, &line(""), space));
     } else if let Some(rack) = &broker.rack {
-        shapes.push(Ink::Soft.text(line(&words::rack(rack)).fit(space)));
+        shapes.push(Ink::Soft.text(line(&descriptions::rack(rack)).fit(space)));
     }
     if sheet.shown.details.has(Detail::Offices) {
         shapes.extend(offices(cluster, broker, rect));
@@ -91,7 +91,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     sheet.thing(
         format!("broker-B{}", broker.id.0),
         head,
-        words::of_broker(view, broker),
+        descriptions::of_broker(view, broker),
         click,
     );
 }
@@ -127,7 +127,7 @@ fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
 
 /// Draws a broker's write load relative to its capacity, at the position of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
-    let (ink, metric) = (words::load_ink(permille), percent_rounded(permille.into()));
+    let (ink, metric) = (descriptions::load_ink(permille), percent_rounded(permille.into()));
     let label = line
         .clone()
         .text(format!("load {metric}"))
@@ -159,9 +159,9 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     ];
     let badges = |length: usize| {
         let own = held.iter().filter(|(is_held, ..)| *is_held);
-        let badge = |(_, words, is_filled): &(bool, [&str; 2], bool)| Badge {
+        let badge = |(_, labels, is_filled): &(bool, [&str; 2], bool)| Badge {
             is_filled: *is_filled,
-            ..Badge::new(words[length], Ink::Soft)
+            ..Badge::new(labels[length], Ink::Soft)
         };
         own.map(badge).collect::<Vec<_>>()
     };

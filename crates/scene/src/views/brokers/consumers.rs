@@ -1,6 +1,6 @@
 //! The shown group, right of the rows: a card for each consumer that fits.
 
-use super::{Cluster, words};
+use super::{Cluster, descriptions};
 use crate::drains;
 use crate::drawing::{Click, ConsumerLook, Sheet};
 use crate::process::ProcessStatus;
@@ -94,7 +94,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
         let (id, click) = (format!("consumer-{number}"), Click::on(Target::Consumer(number)));
         sheet.layer(&id, look.shapes(*rect).0);
         sheet.target(Target::Consumer(number), *rect);
-        sheet.thing(id, *rect, words::of_consumer(sheet, consumer), click).value = Some(consumer.lag);
+        sheet
+            .thing(id, *rect, descriptions::of_consumer(sheet, consumer), click)
+            .value = Some(consumer.lag);
     }
 }
 
@@ -127,11 +129,11 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     if readers.is_empty() {
         shapes.push(Ink::Soft.text(line(0.7, 11.0, "no consumer").or(line(0.7, 11.0, "empty"), head.w)));
     } else if sheet.shown.details.has(Detail::Group) {
-        let generation = words::generation(group);
+        let generation = descriptions::generation(group);
         let whole = line(0.7, 11.0, &format!("{generation} · {}", group.state));
         shapes.push(Ink::Soft.text(whole.or(line(0.7, 11.0, &generation), head.w)));
     }
-    let others = words::other_groups(cluster.view).filter(|_| head.w >= 110.0);
+    let others = descriptions::other_groups(cluster.view).filter(|_| head.w >= 110.0);
     shapes.extend(others.map(|others| Ink::Soft.text(line(1.03, 11.0, &format!("+ {others}")).fit(head.w))));
     sheet.layer("group", shapes);
     sheet.target(
@@ -141,7 +143,7 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     sheet.thing(
         "group".to_owned(),
         head,
-        words::of_group(cluster.view),
+        descriptions::of_group(cluster.view),
         Click::on(Target::Group),
     );
 }
@@ -157,11 +159,11 @@ fn draw_rest(sheet: &mut Sheet, count: usize, rect: Rect) {
         notice: Some(format!("+{count}")),
     };
     sheet.layer("consumer-rest", look.shapes(rect).0);
-    let words = format!("Not drawn: {}.", counted(count as u64, "more consumer"));
+    let description = format!("Not drawn: {}.", counted(count as u64, "more consumer"));
     sheet.thing(
         "consumer-rest".to_owned(),
         rect,
-        words,
+        description,
         Click::to(ViewId::Groups.into()),
     );
 }

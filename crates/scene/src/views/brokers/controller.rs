@@ -1,6 +1,6 @@
 //! Draws the controllers above the brokers, the heartbeats in flight to them, and network cuts.
 
-use super::{Cluster, words};
+use super::{Cluster, descriptions};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::{Session, is_cut};
@@ -177,7 +177,7 @@ fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.thing(
             id,
             badge.frame(at).inset(-1.0),
-            words::of_controller(view, number),
+            descriptions::of_controller(view, number),
             click,
         );
     }

@@ -49,11 +49,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         };
         shapes.push(Ink::Bad.text(label(format!("{} lost", grouped(row.lost))).or(label(grouped(row.lost)), rect.w)));
         sheet.layer(&id, shapes);
-        let words = format!(
+        let description = format!(
             "P{} has lost {}.",
             row.partition.index,
             counted(row.lost, "acknowledged record")
         );
-        sheet.thing(id, rect, words, Click::NOTHING).value = Some(row.lost);
+        sheet.thing(id, rect, description, Click::NOTHING).value = Some(row.lost);
     }
 }

@@ -5,6 +5,7 @@ mod broker;
 mod consumers;
 mod controller;
 mod crown;
+mod descriptions;
 mod duplicate;
 mod grid;
 mod isr;
@@ -20,7 +21,6 @@ mod rows;
 mod tests;
 mod traffic;
 mod versions;
-mod words;
 
 pub(super) use legend::legend;
 
@@ -92,7 +92,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
         grid,
         rows,
     };
-    words::describe(sheet, &cluster, rolling.as_ref());
+    descriptions::describe(sheet, &cluster, rolling.as_ref());
     view.brokers.iter().for_each(|one| broker::draw(sheet, &cluster, one));
     let hearts = controller::draw(sheet, &cluster);
     rows::draw(sheet, &cluster, &others);

@@ -2,7 +2,7 @@
 
 use super::grid::HASH;
 use super::rows::Row;
-use super::{Cluster, words};
+use super::{Cluster, descriptions};
 use crate::computation;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -65,11 +65,11 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
     }
     sheet.target(Target::Producers, rect);
-    let (words, click) = (
-        words::of_producers(sheet, cluster),
+    let (description, click) = (
+        descriptions::of_producers(sheet, cluster),
         Click::inside(Target::Producers, ViewId::Keys.into()),
     );
-    sheet.thing("producers".to_owned(), rect, words, click).value = Some(stuck);
+    sheet.thing("producers".to_owned(), rect, description, click).value = Some(stuck);
 }
 
 /// Draws the records that the producers buffer for one partition until they are acknowledged. The container reaches

@@ -2,7 +2,7 @@
 
 use super::role::Role;
 use super::rows::Row;
-use super::{Cluster, duplicate, words};
+use super::{Cluster, descriptions, duplicate};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -192,9 +192,10 @@ impl Cell<'_> {
             sheet.target(Target::Leader(index), rect);
         }
         let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
-        let words = words::of_replica(cluster.view, row.partition, self.replica, self.role);
-        sheet.thing(format!("cell-{}", self.id()), rect, words, click).metrics =
-            words::offsets(row.partition, self.replica, self.behind);
+        let description = descriptions::of_replica(cluster.view, row.partition, self.replica, self.role);
+        sheet
+            .thing(format!("cell-{}", self.id()), rect, description, click)
+            .metrics = descriptions::offsets(row.partition, self.replica, self.behind);
     }
 
     /// Returns the cell's labels, as far as they fit: the role beside the crown, and on the right a truncation, the
@@ -223,7 +224,7 @@ impl Cell<'_> {
                 Some(note(ink, format!("{} deleted", grouped(cut.records))).strong())
             }
             None if let Some(load) = load => {
-                let (ink, share) = (words::load_ink(load), percent_rounded(load.into()));
+                let (ink, share) = (descriptions::load_ink(load), percent_rounded(load.into()));
                 Some(note(ink, format!("load {share}")).or(note(ink, share), right - taken - 2.0))
             }
             None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {

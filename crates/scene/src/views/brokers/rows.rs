@@ -1,6 +1,6 @@
 //! The rows of the partitions. If not all fit, the worst ones get a row, and one more row summarises the others.
 
-use super::{Cluster, words};
+use super::{Cluster, descriptions};
 use crate::drawing::{Click, Sheet};
 use crate::marks::pointed;
 use crate::symptom_marks::{SymptomMark, severity_ink};
@@ -159,7 +159,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
             },
         );
         let (id, click) = (format!("row-P{index}"), Click::on(Target::Partition(index)));
-        sheet.thing(id, name, words::of_row(sheet, cluster, row), click);
+        sheet.thing(id, name, descriptions::of_row(sheet, cluster, row), click);
     }
     if cluster.view.partitions.is_empty() {
         let middle = grid.in_row(0, left, end - left).centre();
@@ -197,8 +197,13 @@ fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&Par
             .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - 16.0))),
     );
     sheet.layer("summary", shapes);
-    let words = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
-    sheet.thing("summary-row".to_owned(), rect, words, Click::on(Target::MorePartitions));
+    let description = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
+    sheet.thing(
+        "summary-row".to_owned(),
+        rect,
+        description,
+        Click::on(Target::MorePartitions),
+    );
 }
 
 /// Draws a badge for each partition's problem on the lower edge of its row. A close-up has no badges, because it draws

@@ -97,7 +97,8 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
     let after = picture(&playback);
     assert_eq!((crowned(&after), after.thing("producers").value), (1, Some(0)));
     assert!(
-        after.thing("row-P0").words.contains("2 of 3 in sync") && after.thing("broker-B3").words.contains("fenced")
+        after.thing("row-P0").description.contains("2 of 3 in sync")
+            && after.thing("broker-B3").description.contains("fenced")
     );
 }
 
@@ -132,7 +133,7 @@ fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
         assert!(
             picture
                 .thing(&format!("cell-P0-B{broker}"))
-                .words
+                .description
                 .contains("The leader does not have")
         );
         let is_cross = |shape: &Shape| matches!(shape, Shape::Figure(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
@@ -156,12 +157,12 @@ fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
         Vec::from_iter(things.into_iter().filter(|thing| thing.id.starts_with("row-")))
     };
     let (first, second) = (rows(0), rows(1));
-    assert!(first.len() > 5 && first.iter().all(|row| row.words.contains("2 of 3 in sync")));
+    assert!(first.len() > 5 && first.iter().all(|row| row.description.contains("2 of 3 in sync")));
     assert!(second.iter().all(|row| first.iter().all(|other| other.id != row.id)));
     assert!(
         picture(&playback)
             .thing("summary-row")
-            .words
+            .description
             .contains(&format!("{} more partitions", 128 - first.len()))
     );
 }
@@ -169,7 +170,12 @@ fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
 #[test]
 fn the_producers_name_a_performance_test_while_it_runs() {
     let test = "empty-cluster;@5=perf-test:events:num.records=5000,record.size=100,throughput=500";
-    let said = |seconds| picture(&open(test, seconds * SECOND)).thing("producers").words.clone();
+    let said = |seconds| {
+        picture(&open(test, seconds * SECOND))
+            .thing("producers")
+            .description
+            .clone()
+    };
     assert!(said(10).contains("records/s in a perf test") && !said(20).contains("perf test"));
 }
 

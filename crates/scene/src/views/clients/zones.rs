@@ -17,7 +17,7 @@ const MIN_HEIGHT: f64 = 245.0;
 /// Below this height, the picture has a thinner bar and omits the consumers' group names.
 const FULL_HEIGHT: f64 = 330.0;
 /// The height of the heading above the cross-zone traffic bar, including the padding around both.
-const BAR_WORDS: f64 = 30.0;
+const BAR_HEADING_HEIGHT: f64 = 30.0;
 /// The maximum number of nodes of one kind drawn per zone, and of partitions per broker. The cross-zone traffic bar
 /// also counts those not drawn.
 const MAX_NODES: usize = 3;
@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
             MARGIN + step * f64::from(column),
             MARGIN,
             step - MARGIN,
-            height - bar_height(sheet) - BAR_WORDS - MARGIN,
+            height - bar_height(sheet) - BAR_HEADING_HEIGHT - MARGIN,
         );
         sheet.back.push(Ink::Cell.fill().rect(rect, 12.0));
         text(

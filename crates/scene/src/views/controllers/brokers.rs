@@ -51,11 +51,16 @@ pub(super) fn draw<'r>(
             _ if partition.isr.contains(&id) => "is in the ISR of",
             _ => "is not in the ISR of",
         };
-        let words = format!("Broker {name}: {state}. It {role} P{}.", partition.index);
-        sheet.say(words.clone());
+        let description = format!("Broker {name}: {state}. It {role} P{}.", partition.index);
+        sheet.say(description.clone());
         sheet.target(Target::Broker(id), rect);
         sheet
-            .thing(format!("broker-{}", id.0), rect, words, Click::on(Target::Broker(id)))
+            .thing(
+                format!("broker-{}", id.0),
+                rect,
+                description,
+                Click::on(Target::Broker(id)),
+            )
             .value = Some(fetched);
     }
     leader(sheet, view, partition, places);

@@ -69,8 +69,8 @@ fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
         "quorum",
         vec![ink.fill().faded(0.1).rect(rect, 14.0), edge.rect(rect, 14.0)],
     );
-    let words = format!("{running} of {all} controllers run. {state}.");
-    sheet.part("quorum", rect, words, Click::NOTHING);
+    let description = format!("{running} of {all} controllers run. {state}.");
+    sheet.part("quorum", rect, description, Click::NOTHING);
 }
 
 /// An arrow from the active controller to one that follows it, or a request for a vote.
@@ -126,7 +126,7 @@ fn crown_place(card: Rect) -> (Point, f64) {
 fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect: Rect) -> Vec<Shape> {
     let (status, number) = (ProcessStatus::from(controller.process), controller.number);
     let (role, ink) = match view.active_controller {
-        _ if !status.runs() => (status.words(), Ink::Bad),
+        _ if !status.runs() => (status.label(), Ink::Bad),
         Some(active) if active == number => ("active".to_owned(), Ink::Ok),
         _ if asks_for_votes(controller) => ("asks for votes".to_owned(), Ink::Warn),
         Some(_) => ("follows".to_owned(), Ink::Soft),
@@ -147,15 +147,15 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
         Ink::Text.text(name),
         ink.text(line(0.55, &role).or(line(0.55, short), width)),
     ]);
-    let words = format!(
+    let description = format!(
         "Controller {number}: {role}. Its metadata log has {} entries.",
         controller.log_end
     );
-    sheet.say(words.clone());
+    sheet.say(description.clone());
     let thing = sheet.thing(
         format!("controller-{number}"),
         rect,
-        words,
+        description,
         Click::on(Target::Controller(number)),
     );
     thing.value = Some(controller.log_end);

@@ -105,16 +105,18 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
     }
     sheet.layer("producers", shapes);
-    let words = match waiting {
+    let description = match waiting {
         Some(waiting) => format!(
             "The producers wait with {} for P{partition}.",
             counted(waiting, "record")
         ),
         None => format!("No records wait for P{partition}."),
     };
-    sheet.say(words.clone());
+    sheet.say(description.clone());
     sheet.target(Target::Producers, rect);
-    sheet.thing("producers".to_owned(), rect, words, Click::NOTHING).value = Some(waiting.unwrap_or(0));
+    sheet
+        .thing("producers".to_owned(), rect, description, Click::NOTHING)
+        .value = Some(waiting.unwrap_or(0));
 }
 
 /// Draws the consumers' box with the records processed in the last second.
@@ -132,8 +134,10 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("consumers", shapes);
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
-    let words = format!("The group {} {gets} records of P{partition}.", view.group.id);
-    sheet.say(words.clone());
+    let description = format!("The group {} {gets} records of P{partition}.", view.group.id);
+    sheet.say(description.clone());
     sheet.target(Target::Group, rect);
-    sheet.thing("consumers".to_owned(), rect, words, Click::NOTHING).value = Some(recent.len() as u64);
+    sheet
+        .thing("consumers".to_owned(), rect, description, Click::NOTHING)
+        .value = Some(recent.len() as u64);
 }

@@ -45,7 +45,7 @@ fn records_flow_without_a_majority_until_a_broker_dies() {
         let mut playback = open_step("controllers", step, seconds * SECOND);
         playback.set_lesson(false);
         let drawing = drawing(&playback, ViewId::Controllers, WIDE);
-        assert!(drawing.thing("part-quorum").words.contains("no majority"));
+        assert!(drawing.thing("part-quorum").description.contains("no majority"));
         ["producers", "consumers"].map(|id| drawing.thing(id).value.unwrap())
     });
     assert!(flowing[0] == 0 && flowing[1] > 10, "{flowing:?}");

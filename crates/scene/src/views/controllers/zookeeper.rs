@@ -6,7 +6,7 @@ use partitura_draw::symbols::{Rule, crown};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, text_at};
 use std::f64::consts::PI;
 
-const WORDS: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \
+const DESCRIPTION: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \
                      metadata as a tree, and a session for each broker. One of the brokers is the controller.";
 
 pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
@@ -35,7 +35,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
     let (frame, below) = system(kafka, "Kafka", size);
     shapes.extend(frame.into_iter().chain(brokers(below)));
     sheet.layer("zookeeper", shapes);
-    sheet.part("zookeeper", room, WORDS.to_owned(), Click::NOTHING);
+    sheet.part("zookeeper", room, DESCRIPTION.to_owned(), Click::NOTHING);
 }
 
 /// Returns the shapes of a named frame, and the space inside it below the name.

@@ -112,12 +112,17 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("receipts", shapes);
     sheet.target(Target::Producers, rect);
-    let words = format!(
+    let description = format!(
         "The producers: {} acknowledged, {} lost.",
         grouped(receipts.acknowledged),
         grouped(receipts.lost)
     );
-    sheet.thing("disks-receipts".to_owned(), rect, words, Click::on(Target::Producers));
+    sheet.thing(
+        "disks-receipts".to_owned(),
+        rect,
+        description,
+        Click::on(Target::Producers),
+    );
 }
 
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {

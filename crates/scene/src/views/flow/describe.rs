@@ -103,29 +103,29 @@ fn lane_name(lane: &FlowLane) -> String {
 
 fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
     match (&record.title, record.id) {
-        (Some(title), _) => title.words.clone(),
-        (None, FlowRecordId::Record(id)) => model.story.name(id).words(),
+        (Some(title), _) => title.text.clone(),
+        (None, FlowRecordId::Record(id)) => model.story.name(id).label(),
         (None, FlowRecordId::Typed(..)) => "your key".to_owned(),
     }
 }
 
 pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
     let most = if lane.partition.is_none() { "at most " } else { "" };
-    let mut words = format!(
+    let mut text = format!(
         "{}: {} come, {most}{} waiting",
         lane_name(lane),
         rate_text(per_s),
         grouped(lane.waiting)
     );
     match lane.uncommitted {
-        Some(records @ 1..) => words += &format!(", {} processed but not committed", grouped(records.unsigned_abs())),
-        Some(records @ ..=-1) => words += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
+        Some(records @ 1..) => text += &format!(", {} processed but not committed", grouped(records.unsigned_abs())),
+        Some(records @ ..=-1) => text += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
         _ => {}
     }
     for symptom in [&lane.closed, &lane.held, &lane.weak].into_iter().flatten() {
-        words += &format!(". {}", symptom.sentence);
+        text += &format!(". {}", symptom.sentence);
     }
-    words
+    text
 }
 
 pub(super) fn consumer_text(consumer: &FlowConsumer, model: &FlowModel) -> String {

@@ -39,7 +39,7 @@ pub(super) struct HashBox {
 impl HashChain {
     /// Returns the chain as a sentence, without the hash function's inner steps:
     /// `key: "anna", murmur2: 1 234, mod 6: P4.`
-    pub(super) fn words(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let outer = self.boxes.iter().filter(|one| !one.is_inner);
         let steps: Vec<String> = outer.map(|one| format!("{}: {}", one.step, one.result)).collect();
         steps.join(", ") + "."

@@ -30,7 +30,7 @@ use std::rc::Rc;
 pub(super) fn draw(sheet: &mut Sheet) {
     let model = Rc::new(FlowModel::new(sheet.request));
     let mut scene = FlowScene::new(&model, sheet.motion);
-    if sheet.request.wants_words {
+    if sheet.request.wants_description {
         sheet.say(describe::describe(&model));
     }
     sheet.has_own_marks = true;

@@ -12,7 +12,7 @@ use partitura_run::Run;
 use partitura_run::chart::ChartWindow;
 use partitura_run::projections::reason::Reasons;
 use partitura_run::symptom::{SymptomKind, Symptoms};
-use partitura_run::why::Words;
+use partitura_run::why::Labels;
 use std::ops::Range;
 use tiny_sort::stable::{sort, sort_by_key};
 
@@ -43,7 +43,7 @@ impl GroupsScene {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
-        let words = Words {
+        let naming = Labels {
             names: world.world().names(),
             topic: world.topic_id(),
         };
@@ -58,7 +58,7 @@ impl GroupsScene {
             members: if is_of_topic {
                 described::members(group, topic)
             } else {
-                members_elsewhere(group, &past, &words)
+                members_elsewhere(group, &past, &naming)
             },
             rivals: rivals(run),
             group: group.id.clone(),
@@ -67,7 +67,7 @@ impl GroupsScene {
 }
 
 /// The members of a group that reads another topic. Only the history knows their partitions.
-fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
+fn members_elsewhere(group: &GroupView, past: &Past, naming: &Labels) -> Printed {
     let mut group = group.clone();
     for member in &mut group.member_list {
         let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
@@ -78,7 +78,7 @@ fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
     let topic = past
         .places
         .first()
-        .map(|(place, _)| words.names.topic(place.topic).to_string());
+        .map(|(place, _)| naming.names.topic(place.topic).to_string());
     described::members(&group, &topic.unwrap_or_default())
 }
 
@@ -160,7 +160,7 @@ impl Past {
         let history = world
             .group_key(&group.id)
             .and_then(|key| world.trace().groups().of(key));
-        let words = Words {
+        let naming = Labels {
             names: world.world().names(),
             topic: world.topic_id(),
         };
@@ -176,14 +176,17 @@ impl Past {
             sort_by_key(&mut people, |person| person.consumer);
             let reasons = &run.projections().reasons;
             Past::from_history(history, reasons, view.now_us, window, people, |place| {
-                words.partition(place)
+                naming.partition(place)
             })
         });
         (past.now_us, past.window) = (view.now_us, window);
         past.is_modern = group.protocol == "consumer";
         past.forget_the_gone();
         past.wait_during(run.projections().watch.outages());
-        let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
+        let of_topic = past
+            .places
+            .iter()
+            .filter(|(place, _)| Some(place.topic) == naming.topic);
         let marks = of_topic.filter_map(|(place, _)| {
             // A missing replica does not concern the group.
             let symptom = symptoms.of_partition(place.index)?;
@@ -238,7 +241,7 @@ impl Past {
             rebalances: seen
                 .map(|one| ExplainedRebalance {
                     rebalance: *one,
-                    why: reasons.words(one.reason),
+                    why: reasons.label(one.reason),
                 })
                 .collect(),
             people,

@@ -57,15 +57,15 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
             let (count, total) = (placed.line.count, total(app, tasks, placed.key));
             shapes.extend(bar(sheet, bars, placed, total));
             let key = sheet.shown.palette.text(placed.key);
-            let words = format!(
+            let description = format!(
                 "P{} has counted {} of {} for {key}.",
                 task.index,
                 grouped(count),
                 grouped(total)
             );
             let id = format!("count-{}-{key}", task.index);
-            sheet.say(words.clone());
-            sheet.thing(id, placed.rect, words, Click::NOTHING).value = Some(count);
+            sheet.say(description.clone());
+            sheet.thing(id, placed.rect, description, Click::NOTHING).value = Some(count);
         }
         sheet.layer(format!("counts-{}", task.index), shapes);
     }

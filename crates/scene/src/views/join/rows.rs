@@ -117,7 +117,7 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
 
 fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
     let (key, index) = (sheet.shown.palette.text(placed.key), task.index);
-    let (kind, words) = match (placed.kind, placed.line.record) {
+    let (kind, description) = match (placed.kind, placed.line.record) {
         (LineKind::Row, Some(_)) => ("joined", format!("A record of {key} has found its row in P{index}.")),
         (LineKind::Miss, Some(_)) => ("missed", format!("A record of {key} has found no row in P{index}.")),
         (LineKind::Dropped, Some(_)) => ("dropped", format!("A record of {key} was dropped: no key or no value.")),
@@ -125,8 +125,8 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
         _ => return,
     };
     let id = format!("{kind}-{index}-{key}");
-    sheet.say(words.clone());
-    sheet.thing(id, placed.rect, words, Click::NOTHING);
+    sheet.say(description.clone());
+    sheet.thing(id, placed.rect, description, Click::NOTHING);
 }
 
 /// Returns a dashed line from the hole of an unjoined record to the matching row in another task.

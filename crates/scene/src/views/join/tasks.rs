@@ -100,7 +100,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
     let verb = if is_join { "joins" } else { "counts" };
     let shapes = heading(sheet, scene, (all.centre().x, all.w - 20.0), name, verb);
     sheet.layer("application", shapes);
-    let words = match metrics.refusal {
+    let description = match metrics.refusal {
         Some(refusal) => {
             let exception = refusal.exception(app.group().consumer.protocol == Protocol::Classic);
             format!("{name} has refused its topics with a {exception}.")
@@ -111,7 +111,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
         }
         None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
     };
-    sheet.part(name, all, words, Click::NOTHING);
+    sheet.part(name, all, description, Click::NOTHING);
     sheet.target(Target::Group, all);
     for task in tasks {
         draw_card(sheet, task, is_join, metrics.refusal.is_some());
@@ -142,13 +142,15 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     }
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("task-{}", task.index), shapes);
-    let words = format!("P{} has {name}, with {keys}.", task.index);
-    sheet.say(words.clone());
+    let description = format!("P{} has {name}, with {keys}.", task.index);
+    sheet.say(description.clone());
     if let Some(number) = task.consumer {
         sheet.target(Target::Consumer(number), rect);
     }
     let click = task
         .consumer
         .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number)));
-    sheet.thing(format!("task-{}", task.index), rect, words, click).value = Some(task.keys as u64);
+    sheet
+        .thing(format!("task-{}", task.index), rect, description, click)
+        .value = Some(task.keys as u64);
 }

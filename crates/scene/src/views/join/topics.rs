@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
 use partitura_draw::symbols::{card, lane};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, text_at, words};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, text_at, text_on_baseline};
 use partitura_engine::sim::Focus;
 use partitura_format::counted;
 use tiny_sort::stable::sort_by_key;
@@ -69,8 +69,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
         let name = app.group().name();
         sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
         let (from, to) = (&app.topic().name, &scene.topology.app.topic().name);
-        let words = format!("{name} writes each record of {from} to {to}, by its key.");
-        sheet.part(name, rect, words, Click::to(Destination::flow(app)));
+        let description = format!("{name} writes each record of {from} to {to}, by its key.");
+        sheet.part(name, rect, description, Click::to(Destination::flow(app)));
     }
 }
 
@@ -116,8 +116,8 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     sheet.layer(format!("topic-{role:?}"), shapes);
     sheet.layer(format!("records-{role:?}"), draw_tiles(tiles.iter()));
     let kind = if role == TopicRole::Table { "table" } else { "stream" };
-    let words = format!("The {kind} {name} has {}.", counted(all.into(), "partition"));
-    sheet.part(name, frame, words, Click::to(Destination::flow(topic)));
+    let description = format!("The {kind} {name} has {}.", counted(all.into(), "partition"));
+    sheet.part(name, frame, description, Click::to(Destination::flow(topic)));
 }
 
 /// Draws the name above a column, with `detail` as a second line if it fits. `column` is the column's centre x and its
@@ -125,7 +125,10 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
 pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &str, detail: &str) -> Vec<Shape> {
     let (font, bottom) = (sheet.font, scene.layout.body.y - 9.0);
     let line = |y: f64, text: &str, is_name: bool| {
-        let label = words(0.0, y, font, text).strong_if(is_name).middle().fit(column.1);
+        let label = text_on_baseline(0.0, y, font, text)
+            .strong_if(is_name)
+            .middle()
+            .fit(column.1);
         let half = label.width() / 2.0 + 1.0;
         let label = label.at(column.0.min(sheet.size.0 - half).max(half), y);
         if is_name { Ink::Text } else { Ink::Soft }.text(label)

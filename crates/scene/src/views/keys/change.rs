@@ -1,6 +1,6 @@
 //! The effect of changing the partition count: which keys move, and what that breaks.
 
-use super::words::part;
+use super::text::part;
 use partitura_draw::KeyMark;
 use partitura_format::{counted, grouped, percent_exact};
 use partitura_keys::{ClientHash, KeyAt, Keys, moved};

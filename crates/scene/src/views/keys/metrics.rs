@@ -1,6 +1,6 @@
 //! The load of each partition as bars, and the heaviest keys.
 
-use super::words;
+use super::text;
 use partitura_draw::KeyMark;
 use partitura_format::{counted, percent_exact, ratio_rounded};
 use partitura_keys::{KeyAt, KeyPartitions, Keys, Skew, shares};
@@ -104,7 +104,7 @@ pub fn metrics(
     for (rank, at) in top.iter().enumerate() {
         for partition in partitions_of_key(*at) {
             if let Some(row) = rows.get_mut(partition as usize).filter(|row| row.tiles.len() < NAMED) {
-                row.tiles.push((tile(*at, rank), words::both_ends(keys.key(*at))));
+                row.tiles.push((tile(*at, rank), text::both_ends(keys.key(*at))));
             }
         }
     }
@@ -114,7 +114,7 @@ pub fn metrics(
         TopKey {
             tile: tile(*at, rank),
             text: keys.key(*at).to_owned(),
-            share: words::part((weight * 1000 / keys.total().weight.max(1)) as u32, weight > 0),
+            share: text::part((weight * 1000 / keys.total().weight.max(1)) as u32, weight > 0),
             bar: (weight * 100 / heaviest) as u64,
             partition: partitions_of_key(*at).first().copied().unwrap_or(0),
         }
@@ -131,7 +131,7 @@ pub fn metrics(
         heat: Heat::from_fair_shares(max_over_mean_permille, partitions.into()),
         hottest: shares
             .hottest
-            .map(|hottest| words::hottest(keys.key(hottest.key), hottest, partitions)),
+            .map(|hottest| text::hottest(keys.key(hottest.key), hottest, partitions)),
         busiest: busiest.map(|(partition, share)| {
             format!(
                 "P{partition} is the busiest: {} of the load, with {}.",
@@ -148,7 +148,7 @@ fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u
     let mut over_text = String::from("×");
     over_text.push_str(&ratio_rounded(over));
     PartitionLoad {
-        share: words::part(share.permille, weight > 0),
+        share: text::part(share.permille, weight > 0),
         over: over_text,
         heat: Heat::from_fair_shares(over, count as u64),
         bar: (weight * 100 / full) as u64,

@@ -10,8 +10,8 @@ pub mod clients;
 pub mod metrics;
 pub mod run_load;
 pub mod steps;
+pub mod text;
 pub mod use_own;
-pub mod words;
 
 /// The view shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
 pub const MAX_PARTITIONS: u32 = 256;

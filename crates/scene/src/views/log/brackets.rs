@@ -23,7 +23,7 @@ pub(crate) enum Outcome {
 
 impl Outcome {
     /// The text on a bracket.
-    pub(crate) fn words(self) -> &'static str {
+    pub(crate) fn label(self) -> &'static str {
         match self {
             Self::Open => "open",
             Self::Decided => "waits for its marker",

@@ -39,7 +39,7 @@ pub(crate) struct Reader {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ReaderCount {
     /// The count as text, such as `58 never read`.
-    pub(crate) words: String,
+    pub(crate) label: String,
     /// The symptom for which the count is drawn in red, or `None` if it is harmless.
     pub(crate) fault: Option<IntendedSymptom>,
 }
@@ -121,7 +121,7 @@ fn counts(focus: Focus) -> Vec<ReaderCount> {
         (effects.ignored, "ignored as duplicates", None),
     ];
     let count = |(count, what, fault): (u64, &str, _)| ReaderCount {
-        words: format!("{} {what}", grouped(count)),
+        label: format!("{} {what}", grouped(count)),
         fault,
     };
     all.into_iter().filter(|(count, ..)| *count > 0).map(count).collect()

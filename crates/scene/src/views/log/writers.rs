@@ -28,7 +28,7 @@ pub struct Writer {
     /// The names of the topics that the writer writes to.
     pub(super) topics: Vec<String>,
     /// A full description of the writer, in whole sentences.
-    pub(super) words: String,
+    pub(super) description: String,
 }
 
 /// The state of a transactional id at its coordinator.
@@ -71,7 +71,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
                 topics: Vec::from_iter(
                     owner.and_then(|owner| Some(world.setup().topics[world.topic_of(owner)?].name.clone())),
                 ),
-                words: String::new(),
+                description: String::new(),
             }),
         };
         let waiting = match owner {
@@ -86,9 +86,9 @@ pub fn writers(world: Focus) -> Vec<Writer> {
                 .then(|| (left_us, left_us as f64 / state.timeout_us.max(1) as f64)),
             waiting,
         };
-        writer.words += &describe(id, state, &transaction, world);
+        writer.description += &describe(id, state, &transaction, world);
         if owner.is_none() && writer.is_gone {
-            writer.words += " Its producer is gone.";
+            writer.description += " Its producer is gone.";
         }
         writer.transaction = Some(transaction);
     }
@@ -117,16 +117,16 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, wo
     let coordinator = world
         .transaction_coordinator(id)
         .map_or(0, |broker| world.setup().broker_ids.of(broker));
-    let mut words = format!(
+    let mut description = format!(
         "The transactional id {id} has the producer id {} in epoch {}, and broker {coordinator} coordinates it. {}: {sentence}",
         state.producer_id,
         state.epoch,
         state.state.name()
     );
     if transaction.waiting > 0 {
-        words += &format!(" In its producer's buffer: {}.", counted(transaction.waiting, "record"));
+        description += &format!(" In its producer's buffer: {}.", counted(transaction.waiting, "record"));
     }
-    words
+    description
 }
 
 /// Returns the commands Begin, Commit and Abort if the user controls the transactions of `owner` by hand.
@@ -176,9 +176,9 @@ fn applications(topic: Focus) -> Vec<Writer> {
                     Command::CrashAfter { consumer, call },
                 )
             };
-            let (state, source, sinks) = (status.words(), &topic.topic().name, topics.join(" and "));
+            let (state, source, sinks) = (status.label(), &topic.topic().name, topics.join(" and "));
             writers.push(Writer {
-                words: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
+                description: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
                 name,
                 commands: match status.is_gone() {
                     true => vec![("Start again".to_owned(), status.switch(consumer.node).command)],

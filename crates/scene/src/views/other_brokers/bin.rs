@@ -69,10 +69,10 @@ impl Bin {
         }
         row.layer(sheet, "bin", shapes);
         let (name, count) = (side.product.name(), metrics.processed());
-        let words = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
-        sheet.say(words.clone());
+        let description = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
+        sheet.say(description.clone());
         sheet
-            .thing(format!("bin-{name}"), self.rect, words, Click::NOTHING)
+            .thing(format!("bin-{name}"), self.rect, description, Click::NOTHING)
             .value = Some(count);
     }
 
@@ -156,14 +156,19 @@ impl Bin {
             shapes.push(Ink::Bad.text(label.strong().middle()));
         }
         let count = side.model.metrics().repeated();
-        let words = format!(
+        let description = format!(
             "The consumers of {} have done {} again.",
             side.product.title(),
             counted(count, "job")
         );
-        sheet.say(words.clone());
+        sheet.say(description.clone());
         sheet
-            .thing(format!("twice-{}", side.product.name()), frame, words, Click::NOTHING)
+            .thing(
+                format!("twice-{}", side.product.name()),
+                frame,
+                description,
+                Click::NOTHING,
+            )
             .value = Some(count);
         shapes
     }

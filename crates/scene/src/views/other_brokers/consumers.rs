@@ -46,12 +46,12 @@ impl<'r> OtherSide<'r> {
     /// Registers `rect` as the broker, so that a step can highlight it. `about` is the first sentence of its
     /// description.
     pub(super) fn add_part(&self, sheet: &mut Sheet, rect: Rect, about: &str) {
-        let words = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
+        let description = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
         let click = match self.product {
             System::Pulsar => Click::on(Target::System(SystemPart::System(self.product), None)),
             _ => Click::NOTHING,
         };
-        sheet.part(self.product.name(), rect, words, click);
+        sheet.part(self.product.name(), rect, description, click);
     }
 
     /// Returns the number of jobs that the consumer at `index` has received but not begun.
@@ -227,14 +227,19 @@ pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
 
 fn describe(sheet: &mut Sheet, side: &OtherSide, index: usize, worker: &Worker) {
     let (name, prefetched) = (side.product.name(), side.prefetched(index));
-    let mut words = format!("Consumer {} of {} {}.", index + 1, side.product.title(), worker.words());
+    let mut description = format!(
+        "Consumer {} of {} {}.",
+        index + 1,
+        side.product.title(),
+        worker.state_phrase()
+    );
     if prefetched > 0 {
-        words += &format!(" It has got {} in advance.", counted(prefetched, "job"));
+        description += &format!(" It has got {} in advance.", counted(prefetched, "job"));
     }
     if worker.state != WorkerState::Usual {
-        sheet.say(words.clone());
+        sheet.say(description.clone());
     }
     sheet.part_place(&format!("consumers of {name}"), worker.rect);
     let id = format!("{name}-consumer-{}", index + 1);
-    sheet.thing(id, worker.rect, words, Click::NOTHING).value = Some(prefetched);
+    sheet.thing(id, worker.rect, description, Click::NOTHING).value = Some(prefetched);
 }

@@ -49,12 +49,12 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         w: right - row.body.x,
         ..row.body
     };
-    let words = format!(
+    let description = format!(
         "Kafka keeps each job in its log. Its group has {} to do.",
         counted(waiting, "job")
     );
     let name = sheet.world.topic().name.clone();
-    sheet.part(&name, topic, words, Click::NOTHING);
+    sheet.part(&name, topic, description, Click::NOTHING);
 
     let places = partitions.iter().enumerate();
     let lanes: Vec<Lane> = places
@@ -202,13 +202,13 @@ impl<'r> Lane<'r> {
         row.layer(sheet, &format!("log-{index}"), shapes);
 
         let kept = counted(self.log.end() - self.log.start(), "job");
-        let words = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
+        let description = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
         sheet.target(Target::Partition(index), rect);
         sheet
             .thing(
                 format!("lane-{index}"),
                 rect,
-                words,
+                description,
                 Click::on(Target::Partition(index)),
             )
             .value = Some(self.waiting());
@@ -302,14 +302,14 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
     sheet.target(Target::Consumer(number), rect);
     sheet.target(Target::Group, rect);
     sheet.part_place(&consumer.group, rect);
-    let words = format!("Consumer {number} of Kafka {}.", worker.words());
+    let description = format!("Consumer {number} of Kafka {}.", worker.state_phrase());
     if worker.state != WorkerState::Usual {
-        sheet.say(words.clone());
+        sheet.say(description.clone());
     }
     sheet.thing(
         format!("consumer-{number}"),
         rect,
-        words,
+        description,
         Click::on(Target::Consumer(number)),
     );
 }

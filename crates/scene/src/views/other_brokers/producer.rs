@@ -16,13 +16,13 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let radius = (0.3 * rect.w).copysign(sheet.size.0 / 2.0 - rect.x);
     shapes.extend(symbols::producer(rect.centre(), radius, Ink::Soft));
     sheet.layer(id, shapes);
-    let words = format!(
+    let description = format!(
         "The producer sends {} a second.",
         counted(sheet.world.rate().into(), "job")
     );
     sheet.target(Target::Producers, rect);
     sheet.part_place(&format!("producers of {}", sheet.world.topic().name), rect);
-    sheet.thing(id.to_owned(), rect, words, Click::NOTHING);
+    sheet.thing(id.to_owned(), rect, description, Click::NOTHING);
 }
 
 /// Whether jobs come slowly enough to travel as tiles.

@@ -211,13 +211,18 @@ impl Cluster {
             shapes.push(Ink::Soft.text(name.at(centre.x + size / 2.0 + 0.14 * rect.h, centre.y + 0.36 * sheet.font)));
         }
         row.layer(sheet, &format!("broker-{index}"), shapes);
-        let words = match (serves, has_died) {
+        let description = match (serves, has_died) {
             (true, _) => "This broker serves the topic.",
             (false, true) => "This broker has died.",
             (false, false) => "This broker can take the topic over.",
         };
         let click = Click::on(Target::System(SystemPart::System(side.product), None));
-        sheet.thing(format!("pulsar-broker-{}", index + 1), rect, words.to_owned(), click);
+        sheet.thing(
+            format!("pulsar-broker-{}", index + 1),
+            rect,
+            description.to_owned(),
+            click,
+        );
     }
 
     fn draw_bookkeeper(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, entry: &[Point]) {
@@ -264,10 +269,10 @@ impl Cluster {
         shapes.extend(acked.map(|run| strip.slot(run)).filter_map(tick_on).flatten());
         row.layer(sheet, "ledger", shapes);
         let stored = topic.stored().end - topic.stored().start;
-        let words = format!("BookKeeper keeps {}.", counted(stored, "job"));
-        sheet.say(words.clone());
+        let description = format!("BookKeeper keeps {}.", counted(stored, "job"));
+        sheet.say(description.clone());
         sheet
-            .thing("bookkeeper".to_owned(), self.bookkeeper, words, Click::NOTHING)
+            .thing("bookkeeper".to_owned(), self.bookkeeper, description, Click::NOTHING)
             .value = Some(stored);
     }
 

@@ -171,9 +171,9 @@ impl Broker {
             );
             row.put(sheet, tile);
         }
-        let words = format!("The queue has {} that no consumer has.", counted(count, "job"));
+        let description = format!("The queue has {} that no consumer has.", counted(count, "job"));
         sheet
-            .thing("rabbitmq-queue".to_owned(), self.queue, words, Click::NOTHING)
+            .thing("rabbitmq-queue".to_owned(), self.queue, description, Click::NOTHING)
             .value = Some(count);
     }
 

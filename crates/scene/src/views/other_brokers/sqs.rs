@@ -123,7 +123,7 @@ fn draw_hidden(
             left_us,
             timeout_us,
         ));
-        let words = match left_us {
+        let description = match left_us {
             0 => format!("The job of consumer {} is not hidden any more.", index + 1),
             _ => format!(
                 "The job of consumer {} is hidden for {} more.",
@@ -133,7 +133,7 @@ fn draw_hidden(
         };
         let rect = around(centre(index), 2.0 * radius, 2.0 * radius);
         sheet
-            .thing(format!("sqs-hidden-{}", index + 1), rect, words, Click::NOTHING)
+            .thing(format!("sqs-hidden-{}", index + 1), rect, description, Click::NOTHING)
             .value = Some(left_us);
     }
     let is_held = |tag| tasks.iter().flatten().any(|work| work.delivery.tag == tag);

@@ -60,10 +60,15 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, r
         Ink::Bad,
     ));
     row.layer(sheet, "dropped", shapes);
-    let words = format!("{} did not reach {}.", counted(count, "job"), side.product.title());
-    sheet.say(words.clone());
+    let description = format!("{} did not reach {}.", counted(count, "job"), side.product.title());
+    sheet.say(description.clone());
     sheet
-        .thing(format!("dropped-{}", side.product.name()), rect, words, Click::NOTHING)
+        .thing(
+            format!("dropped-{}", side.product.name()),
+            rect,
+            description,
+            Click::NOTHING,
+        )
         .value = Some(count);
 }
 
@@ -89,9 +94,14 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
         &[],
     );
     let count = side.model.metrics().dead;
-    let words = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
-    sheet.say(words.clone());
+    let description = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
+    sheet.say(description.clone());
     sheet
-        .thing(format!("dead-{}", side.product.name()), rect, words, Click::NOTHING)
+        .thing(
+            format!("dead-{}", side.product.name()),
+            rect,
+            description,
+            Click::NOTHING,
+        )
         .value = Some(count);
 }

@@ -96,7 +96,8 @@ fn the_ring_of_a_hidden_job_runs_down_and_the_job_is_done_twice() {
 #[test]
 fn another_broker_of_pulsar_takes_over_and_bookkeeper_keeps_all() {
     let mut playback = open("sqs-and-pulsar;@4.000=crash:pulsar", 10 * SECOND);
-    let states = |drawing: &Drawing| ["pulsar-broker-1", "pulsar-broker-2"].map(|id| drawing.thing(id).words.clone());
+    let states =
+        |drawing: &Drawing| ["pulsar-broker-1", "pulsar-broker-2"].map(|id| drawing.thing(id).description.clone());
     let before = picture(&playback);
     assert_eq!(
         states(&before),

@@ -71,7 +71,7 @@ impl Worker {
     }
 
     /// Describes the consumer's state as a phrase to follow its name, such as `is idle`.
-    pub(super) fn words(&self) -> &'static str {
+    pub(super) fn state_phrase(&self) -> &'static str {
         match self.state {
             WorkerState::Usual if self.progress.is_some() => "works on a job",
             WorkerState::Usual => "is idle",

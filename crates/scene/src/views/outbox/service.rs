@@ -48,9 +48,9 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     ));
     shapes.push(ink.text(name));
     sheet.layer("service", shapes);
-    let words = format!("The service {about}.{}", if is_down { " It is down." } else { "" });
+    let description = format!("The service {about}.{}", if is_down { " It is down." } else { "" });
     let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
-    sheet.part("service", rect, words, menu);
+    sheet.part("service", rect, description, menu);
 }
 
 fn way(corners: [Point; 3], is_live: bool, is_cut: bool, width: f64) -> [Shape; 2] {

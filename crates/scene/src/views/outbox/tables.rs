@@ -7,7 +7,7 @@ use super::topic::hole;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::symbols::cylinder;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at, words};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, symbols, text_at, text_on_baseline};
 use partitura_engine::base::System;
 use partitura_format::counted;
 
@@ -16,7 +16,8 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (mut shapes, side) = cylinder(rect, is_down);
     let name = text_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
     shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
-    let heading = |x: f64, name: &str| words(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
+    let heading =
+        |x: f64, name: &str| text_on_baseline(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
     let tables = [(false, &*model.topic.topic().name), (true, "outbox")];
     for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
         let cell = layout.table_cell(0, is_outbox);
@@ -36,13 +37,13 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     }
     sheet.layer("database", shapes);
     let rows = model.topic.database().map_or(0, |database| database.rows().len());
-    let mut words = format!("The database has {}.", counted(rows as u64, "row"));
+    let mut description = format!("The database has {}.", counted(rows as u64, "row"));
     let holes = model.lines.iter().filter(|line| line.gap == Some(Gap::NoEvent));
     for line in holes {
-        words += &format!(" {} has no event.", line.name(sheet));
+        description += &format!(" {} has no event.", line.name(sheet));
     }
     let menu = Click::on(Target::System(SystemPart::System(System::Database), None));
-    sheet.part("db", rect, words, menu);
+    sheet.part("db", rect, description, menu);
 }
 
 pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {

@@ -27,8 +27,8 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
     })
 }
 
-fn says(picture: &Drawing, words: &str) -> bool {
-    picture.sentences.iter().any(|sentence| sentence.contains(words))
+fn says(picture: &Drawing, expected: &str) -> bool {
+    picture.sentences.iter().any(|sentence| sentence.contains(expected))
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
             shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
             size: WIDE,
             choices: &Choices::default(),
-            wants_words: false,
+            wants_description: false,
         };
         DrawnView::of(ViewId::Outbox)
             .unwrap()
@@ -94,7 +94,7 @@ fn with_kafka_first_the_hole_is_in_the_database() {
 fn an_event_that_waits_for_connect_is_no_hole() {
     let playback = open("dual-write;connect.workers=several", 35_000_000);
     let picture = outbox(&playback);
-    assert_eq!(picture.thing("part-db").words.matches("has no event").count(), 1);
+    assert_eq!(picture.thing("part-db").description.matches("has no event").count(), 1);
     assert!(says(&picture, "The task of Kafka Connect moves in"));
 }
 
@@ -104,7 +104,7 @@ fn an_event_that_a_snapshot_has_skipped_is_a_hole() {
     let holes = |at_us| {
         outbox(&open(link, at_us))
             .thing("part-db")
-            .words
+            .description
             .matches("has no event")
             .count()
     };

@@ -24,11 +24,11 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (mut shapes, (title, symbol)) = (lane(layout.topic, None), head(layout.topic, name));
     shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(symbol))]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
-    let words = match twice {
+    let description = match twice {
         0 => format!("The topic {name} has the events."),
         _ => format!("The topic {name} has {} more than once.", counted(twice, "event")),
     };
-    sheet.part(name, layout.topic, words, Click::NOTHING);
+    sheet.part(name, layout.topic, description, Click::NOTHING);
     for (group, rect) in model.groups.iter().zip(&layout.groups) {
         let is_down = !group
             .own_apps()
@@ -44,11 +44,11 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
                 .into_iter()
                 .chain([title]),
         );
-        let words = group_sentence(model, *group);
+        let description = group_sentence(model, *group);
         // A group may have the name of its topic.
         match group.group().name() {
-            own if own == name => sheet.say(words),
-            own => sheet.part(own, *rect, words, Click::NOTHING),
+            own if own == name => sheet.say(description),
+            own => sheet.part(own, *rect, description, Click::NOTHING),
         }
     }
     sheet.layer("readers", shapes);

@@ -225,26 +225,26 @@ impl QueueMetricRow {
 /// Summarises the view in a few sentences.
 #[must_use]
 pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> String {
-    let mut words = String::new();
+    let mut text = String::new();
     if let Some(band) = work {
         let [ready, in_flight, deleted] = [
             counted(band.ready, "message"),
             grouped(band.in_flight),
             grouped(band.deleted),
         ];
-        words += &format!("The work queue has {ready} waiting, {in_flight} in flight and {deleted} deleted. ");
+        text += &format!("The work queue has {ready} waiting, {in_flight} in flight and {deleted} deleted. ");
     }
     let [kept, groups] = [
         counted(topic.kept, "record"),
         counted(topic.groups.len() as u64, "group"),
     ];
-    words += &format!("The topic keeps {kept} for {groups}.");
+    text += &format!("The topic keeps {kept} for {groups}.");
     for band in shares {
-        words += &format!(
+        text += &format!(
             " Share group {} has {} to process.",
             band.id,
             counted(band.lag, "record")
         );
     }
-    words
+    text
 }

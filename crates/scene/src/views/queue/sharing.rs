@@ -186,7 +186,7 @@ fn hand(member: &ShareMemberView) -> Hand {
 impl ShareCell {
     /// The text of the tooltip.
     #[must_use]
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         let state = match self.does {
             ShareDoes::Passed => "finished, before the start",
             ShareDoes::Available => "available",
@@ -194,7 +194,7 @@ impl ShareCell {
             ShareDoes::Acknowledged => "acknowledged",
             ShareDoes::Archived => "archived",
         };
-        let (name, times) = (self.tile.name.words(), delivered(self.delivered.into()));
+        let (name, times) = (self.tile.name.label(), delivered(self.delivered.into()));
         format!("offset {}, {name}: {state}{times}", self.offset)
     }
 }
@@ -202,7 +202,7 @@ impl ShareCell {
 impl ShareRow {
     /// The text for screen readers.
     #[must_use]
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         let (waits, out, finished) = self.counts;
         format!(
             "Partition {}: start offset {}, available: {waits}, acquired: {out}, finished after the start: {finished}",

@@ -204,13 +204,13 @@ fn hand(consumer: &ConsumerView) -> Hand {
 impl PartitionRow {
     /// The text for screen readers.
     #[must_use]
-    pub fn words(&self, groups: &[(String, u64)]) -> String {
+    pub fn description(&self, groups: &[(String, u64)]) -> String {
         let kept = counted(self.end.saturating_sub(self.start), "record");
-        let mut words = format!("Partition {}: {kept} kept", self.index);
+        let mut text = format!("Partition {}: {kept} kept", self.index);
         for (reach, (group, _)) in self.reaches.iter().zip(groups) {
             let (committed, lag) = (grouped(reach.committed), grouped(reach.lag));
-            words += &format!(", {group} has committed {committed}, lag {lag}");
+            text += &format!(", {group} has committed {committed}, lag {lag}");
         }
-        words
+        text
     }
 }

@@ -144,9 +144,9 @@ fn hands(queue: &QueueView, palette: &Palette) -> Vec<Hand> {
 impl Held {
     /// The text for screen readers and for the tooltip.
     #[must_use]
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         let state = if self.stuck { "is down: back" } else { "has it, timeout" };
-        let (message, left) = (self.message.words(), seconds_down(self.left_us));
+        let (message, left) = (self.message.description(), seconds_down(self.left_us));
         format!("{message}, worker {} {state} in {left}", self.worker)
     }
 }
@@ -154,8 +154,8 @@ impl Held {
 impl Queued {
     /// The record's name and its delivery count.
     #[must_use]
-    pub fn words(&self) -> String {
-        self.tile.name.words() + &delivered(self.receives.into())
+    pub fn description(&self) -> String {
+        self.tile.name.label() + &delivered(self.receives.into())
     }
 }
 

@@ -15,8 +15,8 @@ fn wide(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Regions, WIDE)
 }
 
-fn says(drawing: &Drawing, words: &str) -> bool {
-    drawing.sentences.iter().any(|sentence| sentence.contains(words))
+fn says(drawing: &Drawing, expected: &str) -> bool {
+    drawing.sentences.iter().any(|sentence| sentence.contains(expected))
 }
 
 fn has_red(drawing: &Drawing) -> bool {
@@ -166,7 +166,9 @@ fn writes_pile_up_in_the_producer_until_another_site_leads() {
     go_to(&mut playback, 34_800_000);
     let after = wide(&playback);
     assert!(after.thing("producer").value <= Some(1));
-    assert!(after.thing("site-1").words.contains("leads") && after.thing("site-3").words.contains("is down"));
+    assert!(
+        after.thing("site-1").description.contains("leads") && after.thing("site-3").description.contains("is down")
+    );
 }
 
 #[test]

@@ -66,7 +66,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         )),
         Some((
             "repeated",
-            DeliveryOutcome::ProcessedTwice.words(),
+            DeliveryOutcome::ProcessedTwice.label(),
             again_text(repeated, ignored),
             repeated + ignored,
         )),

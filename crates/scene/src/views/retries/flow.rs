@@ -49,7 +49,7 @@ pub struct Arrow {
     /// The number of records forwarded after a failure.
     pub failed: u64,
     /// The label of the `failed` count: `failed again`, `given up`.
-    pub words: &'static str,
+    pub label: &'static str,
     /// The number of records forwarded without a failure, to keep the order of their key.
     pub followed: u64,
 }
@@ -60,7 +60,7 @@ pub struct Waiting {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The record's name, partition and offset, and its state, such as when it is due.
-    pub words: String,
+    pub description: String,
     /// Whether the record's delay is over, or the record is being redriven to the main topic.
     pub is_due: bool,
 }
@@ -71,7 +71,7 @@ pub struct ColumnExit {
     /// An identifier for tests.
     pub id: &'static str,
     /// The label of the outcome: `processed`, `sent back`.
-    pub words: &'static str,
+    pub label: &'static str,
     /// Number of records since the start of the run.
     pub count: u64,
     /// `false` if the records are lost.
@@ -171,7 +171,7 @@ impl FlowFacts<'_> {
         };
         let arrow = Arrow {
             failed: before.sent_on,
-            words: if index == 0 { "failed" } else { "failed again" },
+            label: if index == 0 { "failed" } else { "failed again" },
             followed: before.followed,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
@@ -210,7 +210,7 @@ impl FlowFacts<'_> {
             about: "to check by hand".to_owned(),
             arrow: Some(Arrow {
                 failed: dead,
-                words: "given up",
+                label: "given up",
                 followed: 0,
             }),
             waiting: self.retries.dead,
@@ -218,7 +218,7 @@ impl FlowFacts<'_> {
             facts: self.oldest(&letters).into_iter().collect(),
             ends: vec![ColumnExit {
                 id: "redriven",
-                words: "sent back",
+                label: "sent back",
                 count: back,
                 is_good: true,
             }],
@@ -267,9 +267,9 @@ impl FlowFacts<'_> {
             self.due(failed.headers.due_us)
         };
         Waiting {
-            words: format!(
+            description: format!(
                 "{}, P{} @ {}, {state}",
-                tile.name.words(),
+                tile.name.label(),
                 failed.partition,
                 failed.offset
             ),
@@ -280,9 +280,9 @@ impl FlowFacts<'_> {
 }
 
 fn ends(ways: &FailureCounts) -> Vec<ColumnExit> {
-    let end = |id, words, count, is_good| ColumnExit {
+    let end = |id, label, count, is_good| ColumnExit {
         id,
-        words,
+        label,
         count,
         is_good,
     };

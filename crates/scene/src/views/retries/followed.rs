@@ -224,7 +224,7 @@ pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
         Some(Mark {
             at_us: step.at_us,
             kind,
-            label: format!("{}: {what}", name.words()),
+            label: format!("{}: {what}", name.label()),
             event: run.world().trace().get(step.event).copied(),
         })
     };

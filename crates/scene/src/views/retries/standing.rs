@@ -129,10 +129,10 @@ pub fn failure_text(why: FailureWhy) -> &'static str {
 
 impl StandRow {
     /// Describes the blocking record in a sentence, for screen readers.
-    pub fn words(&self) -> String {
+    pub fn description(&self) -> String {
         format!(
             "{}: {} since {}",
-            self.tile.name.words(),
+            self.tile.name.label(),
             self.what,
             clock_ms(self.since_us)
         )

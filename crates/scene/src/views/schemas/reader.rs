@@ -45,8 +45,8 @@ fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         );
     }
     sheet.layer("topic", shapes);
-    let words = format!("The topic {name} has {} to read.", counted(reader.backlog, "record"));
-    sheet.part(name, rect, words, Click::NOTHING);
+    let description = format!("The topic {name} has {} to read.", counted(reader.backlog, "record"));
+    sheet.part(name, rect, description, Click::NOTHING);
 }
 
 fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -78,15 +78,15 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         _ if reader.halt == Some(Halt::Waits) => " It waits for the registry.".to_owned(),
         _ => String::new(),
     };
-    let words = format!("The group {name} reads {}.{state}", listed(reader.schema));
+    let description = format!("The group {name} reads {}.{state}", listed(reader.schema));
     // A group may have the name of its topic.
     if *name == model.topic.topic().name {
-        return sheet.say(words);
+        return sheet.say(description);
     }
     sheet.part(
         name,
         rect,
-        words,
+        description,
         reader
             .consumer
             .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number))),

@@ -32,19 +32,24 @@ fn each_step_is_legible() {
 fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
     let mut playback = open("schema-registry", 12_200_000);
     let refused = schemas(&playback);
-    assert!(refused.thing("part-registry").words.ends_with("because of currency."));
+    assert!(
+        refused
+            .thing("part-registry")
+            .description
+            .ends_with("because of currency.")
+    );
     assert_eq!(tiles(&refused).1, metric(&playback, "service_failed"));
 
     go_to(&mut playback, 22_500_000);
     let broken = schemas(&playback);
     assert_eq!(
-        broken.thing("part-registry").words,
+        broken.thing("part-registry").description,
         "The schema registry has 3 schemas."
     );
     assert!(
         broken
             .thing("part-billing")
-            .words
+            .description
             .ends_with("without a fitting amount.")
     );
     assert_eq!((tiles(&broken).0, metric(&playback, "unprocessed")), (6, 6));
@@ -60,8 +65,11 @@ fn only_a_client_with_an_empty_cache_waits_for_the_registry() {
     ] {
         go_to(&mut playback, at_us);
         let picture = schemas(&playback);
-        assert_eq!(picture.thing("part-registry").words, "The schema registry is down.");
-        let waits = |part: &str| picture.thing(part).words.contains("waits for the registry");
+        assert_eq!(
+            picture.thing("part-registry").description,
+            "The schema registry is down."
+        );
+        let waits = |part: &str| picture.thing(part).description.contains("waits for the registry");
         assert_eq!(["part-billing", "part-service"].map(waits), waiting, "at {at_us}");
     }
 }

@@ -42,9 +42,9 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         (None, Some(id)) => format!("It has schema {id} in its cache."),
         (None, None) => "Its cache is empty.".to_owned(),
     };
-    let words = format!("The service writes records with {}. {state}", listed(writer.schema));
+    let description = format!("The service writes records with {}. {state}", listed(writer.schema));
     let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
-    sheet.part("service", rect, words, menu);
+    sheet.part("service", rect, description, menu);
 }
 
 /// Returns the x at which the pegs of the service's schema begin.

@@ -117,7 +117,7 @@ fn application_card(
         look,
         route: route.to_vec(),
     };
-    let (road, mut words) = (&row.roads[0], application.sentence());
+    let (road, mut description) = (&row.roads[0], application.sentence());
     shapes.push(name);
     let (topic, kinds, names) = match &application.work {
         &Work::Writes(topic) => {
@@ -174,7 +174,7 @@ fn application_card(
         lines.push((ink, format!("{} {name}", grouped(kind.count))));
     }
     for (ink, text) in lines {
-        words += &format!(" {}.", capitalised(&text));
+        description += &format!(" {}.", capitalised(&text));
         if room.h >= font * 1.3 {
             shapes.push(ink.text(text_at(room.x + 2.0, room.y + font * 0.5, font, text).fit(room.w)));
             room = Rect::new(room.x, room.y + font * 1.3, room.w, room.h - font * 1.3);
@@ -186,7 +186,7 @@ fn application_card(
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
     }
-    sheet.part(&application.name, rect, words, Click::NOTHING);
+    sheet.part(&application.name, rect, description, Click::NOTHING);
     shapes
 }
 
@@ -242,8 +242,8 @@ fn topic(
             route,
         });
         stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, room, places);
-        let words = format!("The topic {name} has got {}.", counted(stored, "record"));
-        sheet.part(name, rect, words, Click::to(Destination::flow(topic)));
+        let description = format!("The topic {name} has got {}.", counted(stored, "record"));
+        sheet.part(name, rect, description, Click::to(Destination::flow(topic)));
     }
     lane(rect, None).into_iter().chain([label]).collect()
 }

@@ -79,9 +79,10 @@ fn each_mistake_has_its_gate_and_its_exception_until_it_is_fixed() {
         ("scores", "SASL", "TimeoutException"),
         ("invoices", "ACL", "ClusterAuthorizationException"),
     ] {
-        let [before, after] = [&refused, &fixed].map(|one| &one.thing(&format!("part-producers of {topic}")).words);
+        let [before, after] =
+            [&refused, &fixed].map(|one| &one.thing(&format!("part-producers of {topic}")).description);
         assert!(before.contains(&format!("The gate {gate} refuses")), "{before}");
-        let thrown = &refused.thing(&format!("exception-producers of {topic}")).words;
+        let thrown = &refused.thing(&format!("exception-producers of {topic}")).description;
         assert!(thrown.starts_with(exception), "{thrown}");
         assert!(!after.contains("refuses"), "{after}");
         assert!(stored(&refused, topic) == 0 && stored(&fixed, topic) > 0, "{topic}");
@@ -97,13 +98,13 @@ fn the_menu_of_each_right_takes_it_and_gives_it_back() {
     ] {
         let mut playback = open(SECURED, 6 * SECOND);
         for (state, label, until_s) in [("has", "Take it away", 10), ("lacks", "Give it", 14)] {
-            let words = format!("The user {user} {state} {right}");
-            assert_eq!(refusal(&playback), (state == "lacks").then(|| words.clone()));
+            let description = format!("The user {user} {state} {right}");
+            assert_eq!(refusal(&playback), (state == "lacks").then(|| description.clone()));
             let things = drawing(&playback, ViewId::Security, WIDE).things;
             let thing = things
                 .iter()
-                .find(|thing| thing.words.starts_with(&words))
-                .expect(&words);
+                .find(|thing| thing.description.starts_with(&description))
+                .expect(&description);
             let world = playback.runs().or_left(Side::Left).focus();
             let mut entries = menu_of(thing.click.target.unwrap(), &world.view(), world)
                 .unwrap()

@@ -33,13 +33,13 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                 doors.push((road.door.y, right.is_held, refuses && !right.is_held));
                 shapes.extend(ticket(right, refuses, road, places.font));
                 let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
-                let (id, words) = (
+                let (id, description) = (
                     format!("right-{index}-{}", application.name),
                     capitalised(&right.sentence()) + ".",
                 );
-                sheet.say(words.clone());
+                sheet.say(description.clone());
                 sheet.keep_clear(rect);
-                sheet.thing(id, rect, words, Click::on(Target::Right(*index)));
+                sheet.thing(id, rect, description, Click::on(Target::Right(*index)));
             }
         }
         sort_by_key(&mut doors, |door| door.0 as usize);

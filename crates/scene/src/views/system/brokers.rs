@@ -80,11 +80,11 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
         shapes.extend(symbols::card(rect, false, None));
         shapes.push(Ink::Soft.text(text_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
-        let words = "Add a broker, or restart all brokers.".to_owned();
+        let description = "Add a broker, or restart all brokers.".to_owned();
         sheet.part(
             "all brokers",
             rect,
-            words,
+            description,
             Click::on(Target::System(SystemPart::Brokers, None)),
         );
     }

@@ -193,11 +193,11 @@ impl<'c, 'w> Card<'c, 'w> {
             .into_iter()
             .chain(heading.facts)
             .filter(|fact| !fact.is_empty());
-        let mut words = format!("{}: {}.", heading.title, facts.collect::<Vec<_>>().join(", "));
+        let mut description = format!("{}: {}.", heading.title, facts.collect::<Vec<_>>().join(", "));
         if let Some(mark) = heading.mark {
-            words = format!("{words} {}.", mark.sentence.trim_end_matches('.'));
+            description = format!("{description} {}.", mark.sentence.trim_end_matches('.'));
         }
-        self.sheet.part(&self.node.name, rect, words, heading.click);
+        self.sheet.part(&self.node.name, rect, description, heading.click);
     }
 
     /// Divides `room` into `count` rows, from the top.

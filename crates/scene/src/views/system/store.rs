@@ -55,7 +55,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
     // The counts grow without limit, so the scale keeps the bars below the top.
     let per_record = (floor - room.y - 12.0).max(0.0) / (highest + 6.0);
     let pitch = room.w / columns.len().max(1) as f64;
-    let mut words = Vec::new();
+    let mut descriptions = Vec::new();
     for (index, (subject, count, right)) in columns.into_iter().enumerate() {
         let (x, width) = (room.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
         let span = |from: u64, to: u64| {
@@ -95,12 +95,12 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
         } else {
             String::new()
         };
-        words.push(format!("{name} has {}{twice}", grouped(count)));
+        descriptions.push(format!("{name} has {}{twice}", grouped(count)));
     }
     card.shapes.push(
         Ink::Edge
             .stroke(1.5)
             .path(PathData::lines(&[(room.x, floor), (room.right(), floor)])),
     );
-    words
+    descriptions
 }

@@ -46,7 +46,7 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
     let status = ProcessStatus::of(NodeId::System(system), world);
     let mut heading = Heading::new(title, note(card, system), Click::on(Target::System(part, Some(inside))));
     heading.is_down = system.is_process() && !status.runs();
-    heading.facts.extend(heading.is_down.then(|| status.simple_words()));
+    heading.facts.extend(heading.is_down.then(|| status.simple_label()));
     heading.mark = mark(card, system).filter(|_| card.may_tell());
     if let Some(other) = world.other_broker(system) {
         let queued = other.queued().map(|item| (item.subject, item.sequence));
@@ -187,8 +187,8 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         let frame = Rect::new(6.0, all.y - 24.0, layout.size.0 - 12.0, all.h + 32.0);
         let is_up = sheet.world.region(region).is_some_and(is_up);
         let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };
-        let words = format!("Region {}{state}", region.name());
-        let name = text_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &words)
+        let label = format!("Region {}{state}", region.name());
+        let name = text_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &label)
             .strong()
             .end();
         let mut shapes = match is_up {
@@ -200,7 +200,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         sheet.part(
             region.name(),
             frame,
-            words + ".",
+            label + ".",
             Click::on(Target::System(SystemPart::Region(region), Some(ViewId::Regions))),
         );
     }

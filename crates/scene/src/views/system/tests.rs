@@ -194,8 +194,8 @@ fn a_salted_count_and_its_merge_show_the_same_totals() {
     for ad in ["ad-1", "ad-2"] {
         let sent = events.writes().about(events.dictionary().find_key(ad).unwrap()).sent;
         for step in ["part-app", "part-merger"] {
-            let words = &map.thing(step).words;
-            assert!(words.contains(&format!("{ad} has {sent}")), "{words}");
+            let description = &map.thing(step).description;
+            assert!(description.contains(&format!("{ad} has {sent}")), "{description}");
         }
     }
 }
@@ -255,7 +255,9 @@ fn a_store_shows_what_is_counted_twice_in_red() {
             |shape: &Shape| matches!(shape, Shape::Figure(Outline::Rect(..), paint) if paint.fill == Some(Ink::Bad));
         (
             card.shapes.iter().any(is_red),
-            map.thing(&format!("part-{group}")).words.contains("counted twice"),
+            map.thing(&format!("part-{group}"))
+                .description
+                .contains("counted twice"),
         )
     };
     assert_eq!(is_red(3, 38, "counter"), (false, false));
@@ -290,5 +292,9 @@ fn the_right_arrow_leads_past_the_retry_topics() {
         6_000_000,
     ));
     let next = map.neighbour("part-app", partitura_draw::ArrowKey::Right).unwrap();
-    assert!(map.things[next].words.starts_with("Sink"), "{}", map.things[next].id);
+    assert!(
+        map.things[next].description.starts_with("Sink"),
+        "{}",
+        map.things[next].id
+    );
 }

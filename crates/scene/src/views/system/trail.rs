@@ -80,12 +80,17 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
             if index == main {
                 let (subject, sequence) = (sheet.shown.palette.text(trail.id.0), trail.id.1);
                 let verb = if stop.waits { "waits in" } else { "has reached" };
-                let words = format!(
+                let description = format!(
                     "Record {sequence} about {subject} {verb} {}.",
                     graph.nodes[stop.node].name
                 );
-                sheet.say(words.clone());
-                sheet.thing(format!("record-{subject}:{sequence}"), rect, words, Click::NOTHING);
+                sheet.say(description.clone());
+                sheet.thing(
+                    format!("record-{subject}:{sequence}"),
+                    rect,
+                    description,
+                    Click::NOTHING,
+                );
             }
         }
     }

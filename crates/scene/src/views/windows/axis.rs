@@ -56,7 +56,7 @@ impl Axis {
     }
 
     /// Formats `time` like the timeline, but without a leading zero: `1:10`.
-    pub(super) fn words(&self, time: Timestamp) -> String {
+    pub(super) fn time_text(&self, time: Timestamp) -> String {
         let write = if self.size_us % 1_000_000 == 0 {
             clock_s
         } else {
@@ -79,7 +79,7 @@ impl Axis {
             let x = self.x(start);
             line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
             borders.add_lines(&[(x, y), (x, floor)]);
-            let label = text_at(x, 2.0 + font / 2.0, font, self.words(start)).middle();
+            let label = text_at(x, 2.0 + font / 2.0, font, self.time_text(start)).middle();
             let label = label.fit(0.6 * self.span);
             let (half, baseline) = (label.width() / 2.0 + 1.0, label.at.y);
             shapes.push(Ink::Soft.text(label.at(x.min(sheet.size.0 - half).max(half), baseline)));
@@ -102,7 +102,7 @@ impl Axis {
             ),
         ]);
         let line = PathData::lines(&[(centre.x, centre.y), (centre.x, floor)]);
-        let now = self.words(sheet.now.cast_signed());
+        let now = self.time_text(sheet.now.cast_signed());
         let label = text_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
         let (baseline, away) = (label.at.y, radius + 5.0);
         let label = if centre.x + away + label.width() < sheet.size.0 {

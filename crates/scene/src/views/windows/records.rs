@@ -172,13 +172,13 @@ impl Delivery<'_> {
             let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));
             let name = name_of(sheet, record);
             sheet.record(tile.quiet_if(false).reading(&name.subject).along([way[0]]));
-            let time = self.axis.words(record.timestamp);
-            let words = format!("{} from {time} was dropped: its window was closed.", name.words());
+            let time = self.axis.time_text(record.timestamp);
+            let description = format!("{} from {time} was dropped: its window was closed.", name.label());
             let own = around(place, side, side);
             sheet.thing(
                 format!("{id}-dropped-{number}"),
                 own,
-                words,
+                description,
                 Click::on(Target::Record(record.id)),
             );
         }

@@ -89,15 +89,15 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     sheet.layer(id.clone(), shapes);
 
     let state = if window.is_closed { "closed" } else { "open" };
-    let (from, to) = (axis.words(window.start), axis.words(window.end));
-    let words = format!(
+    let (from, to) = (axis.time_text(window.start), axis.time_text(window.end));
+    let description = format!(
         "The window from {from} to {to} is {state}, and has {}.",
         counted(window.count, "record")
     );
     if has_begun {
-        sheet.say(format!("{}: {words}", name(row)));
+        sheet.say(format!("{}: {description}", name(row)));
     }
-    sheet.thing(id.clone(), rect, words, Click::NOTHING).value = Some(window.count);
+    sheet.thing(id.clone(), rect, description, Click::NOTHING).value = Some(window.count);
     // If a step highlights the application, it points at the grace period of the oldest open window.
     let waiting = row
         .windows
@@ -172,7 +172,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, lev
                 x + away,
                 levels.caption,
                 font,
-                format!("stream time {}", axis.words(time)),
+                format!("stream time {}", axis.time_text(time)),
             )
         };
         let sides = [label(side + 4.0).strong(), label(-side - 4.0).strong().end()];
@@ -184,16 +184,16 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, index: usize, lev
     }
     let time = row
         .stream_time
-        .map_or("not known yet".to_owned(), |time| axis.words(time));
-    let mut words = format!(
+        .map_or("not known yet".to_owned(), |time| axis.time_text(time));
+    let mut description = format!(
         "{} has a grace period of {grace}. Its stream time is {time}.",
         name(row)
     );
     if row.late > 0 {
-        words += &format!(" The application has dropped {}.", counted(row.late, "late record"));
+        description += &format!(" The application has dropped {}.", counted(row.late, "late record"));
     }
-    sheet.say(words.clone());
-    let thing = sheet.thing(format!("store-{index}"), title.bounds(), words, Click::NOTHING);
+    sheet.say(description.clone());
+    let thing = sheet.thing(format!("store-{index}"), title.bounds(), description, Click::NOTHING);
     thing.value = Some(row.late);
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("stream-time-{index}"), shapes);

@@ -30,12 +30,12 @@ fn a_click_within_the_grace_period_travels_back_into_its_bucket() {
     let on_its_way = wide(&open_step(LESSON, 1, 64_000_000));
     let first = on_its_way.thing("window-0-0");
     assert!(named(&on_its_way)[0].rect.x > first.rect.right());
-    assert!(first.words.contains("is open"), "{}", first.words);
+    assert!(first.description.contains("is open"), "{}", first.description);
 
     let end = wide(&open_step(LESSON, 1, 76_000_000));
     let first = end.thing("window-0-0");
     assert!(holds(first, named(&end)[0]));
-    assert!(first.words.contains("is closed"), "{}", first.words);
+    assert!(first.description.contains("is closed"), "{}", first.description);
 }
 
 #[test]

@@ -34,12 +34,12 @@ impl FlowScene {
             }
             let text =
                 |above: f64, text: String| ink.text(text_at(columns.keys, foot - height - above, 12.0, text).strong());
-            let words = if columns.is_narrow {
+            let labels = if columns.is_narrow {
                 vec![text(11.0, count)]
             } else {
                 vec![text(25.0, format!("{count} wait")), text(11.0, "for send()".to_owned())]
             };
-            return [vec![ink.fill().path(rows)], words].concat();
+            return [vec![ink.fill().path(rows)], labels].concat();
         }
         let room = columns.lane.0 - 12.0 - columns.keys;
         let length = (room * share).max(2.0);

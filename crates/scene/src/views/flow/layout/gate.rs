@@ -49,11 +49,17 @@ impl FlowScene {
             shapes.extend(hash_symbol(Point::new(middle.x, y), radius));
         }
         self.add_layer("gate", shapes);
-        let words = symptom.map_or_else(
+        let description = symptom.map_or_else(
             || format!("The producers choose a partition: {}", self.model.partitioner()),
             |symptom| symptom.sentence.clone(),
         );
-        self.add_thing("hash".to_owned(), Click::to(ViewId::Keys.into()), gate, words, None);
+        self.add_thing(
+            "hash".to_owned(),
+            Click::to(ViewId::Keys.into()),
+            gate,
+            description,
+            None,
+        );
     }
 }
 

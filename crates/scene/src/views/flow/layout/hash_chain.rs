@@ -54,7 +54,7 @@ impl FlowScene {
         let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);
         shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 10.0));
         self.add_layer("hash", shapes);
-        let words: Vec<String> = model.hash.iter().map(HashChain::words).collect();
+        let descriptions: Vec<String> = model.hash.iter().map(HashChain::description).collect();
         let boxes = Vec::from_iter(&model.hash[0].boxes);
         let fits = length(&boxes, if form == Form::Line { form } else { Form::Tall }) <= room.w - 12.0;
         let click = match boxes.iter().any(|one| one.is_inner) {
@@ -75,7 +75,7 @@ impl FlowScene {
         let hint = Some(hint).filter(|hint| click != Click::NOTHING && hint.bounds().right() <= width);
         let area = hint.as_ref().map_or(frame, |hint| frame.union(&hint.bounds()));
         self.hints.extend(hint.map(|hint| Ink::Focus.text(hint)));
-        self.add_thing("flow-hash".to_owned(), click, area, words.join(" "), None);
+        self.add_thing("flow-hash".to_owned(), click, area, descriptions.join(" "), None);
     }
 }
 

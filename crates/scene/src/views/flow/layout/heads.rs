@@ -6,7 +6,7 @@ use crate::drawing::Click;
 use crate::symptom_marks::SymptomMark;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::model::{FlowModel, Tail};
-use partitura_draw::{Ink, Point, Rect, words};
+use partitura_draw::{Ink, Point, Rect, text_on_baseline};
 use partitura_lesson::ViewId;
 use partitura_run::symptom::{Symptom, SymptomArea};
 
@@ -30,10 +30,11 @@ impl FlowScene {
             let (left, width) = head.span;
             let leads = head.leads.filter(|_| !self.model.is_preview);
             // Text is narrower than its estimated width, and a heading may extend into the gap after it.
-            let label = words(left, 16.0, 12.0, head.text).fit(1.15 * width);
+            let label = text_on_baseline(left, 16.0, 12.0, head.text).fit(1.15 * width);
             let right = left + 0.93 * label.width();
             if let Some((destination, about)) = leads {
-                self.hints.push(Ink::Faint.text(words(right + 3.0, 16.0, 12.0, "›")));
+                self.hints
+                    .push(Ink::Faint.text(text_on_baseline(right + 3.0, 16.0, 12.0, "›")));
                 let rect = Rect::new(left - 3.0, 0.0, (right + 14.0 - left).max(24.0), Columns::HEAD);
                 let said = format!("{}: {about}", label.text);
                 self.add_thing(format!("head-{}", head.name), Click::to(destination), rect, said, None);

@@ -139,8 +139,8 @@ impl FlowScene {
                 .map_or(Click::to(Destination::View(ViewId::Brokers)), |index| {
                     Click::inside(Target::Partition(index), Destination::PartitionLog(index))
                 });
-            let words = lane_text(lane, placed.inflow / self.width_per_rate);
-            self.add_thing(id, target, placed.rect, words, Some(lane.waiting));
+            let description = lane_text(lane, placed.inflow / self.width_per_rate);
+            self.add_thing(id, target, placed.rect, description, Some(lane.waiting));
         }
     }
 

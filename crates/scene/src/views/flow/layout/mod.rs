@@ -131,12 +131,12 @@ impl FlowScene {
         draw_tiles(self.tiles[first..].iter().filter(|tile| tile.travel.is_none()))
     }
 
-    fn add_thing(&mut self, id: String, click: Click, rect: Rect, words: String, value: Option<u64>) {
+    fn add_thing(&mut self, id: String, click: Click, rect: Rect, description: String, value: Option<u64>) {
         self.things.push(Thing {
             id,
             click,
             rect,
-            words,
+            description,
             metrics: String::new(),
             value,
         });
@@ -162,18 +162,18 @@ impl FlowScene {
             let title = record
                 .title
                 .as_ref()
-                .map_or_else(|| name.words(), |title| title.words.clone());
-            let words = format!("{title}: {}", super::describe::station_text(record));
+                .map_or_else(|| name.label(), |title| title.text.clone());
+            let description = format!("{title}: {}", super::describe::station_text(record));
             records.push((
                 format!("record-{}", name.to_link()),
                 Target::Record(id),
                 rect.inset(-2.0),
-                words,
+                description,
             ));
         }
-        for (id, record, rect, words) in records {
+        for (id, record, rect, description) in records {
             if self.things.iter().all(|thing| thing.id != id) {
-                self.add_thing(id, Click::on(record), rect, words, None);
+                self.add_thing(id, Click::on(record), rect, description, None);
             }
         }
     }

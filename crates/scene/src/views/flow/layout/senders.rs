@@ -50,12 +50,12 @@ impl FlowScene {
             ));
             self.labels.push(Ink::Text.text(text(0.58, &name).strong().fit(card.w)));
             shapes.push(Ink::Soft.text(text(0.83, &source.name).fit(card.w)));
-            let words = format!("{name} hashes {} with {hash}", source.name);
+            let description = format!("{name} hashes {} with {hash}", source.name);
             self.add_thing(
                 format!("sender-{name}"),
                 Click::on(Target::Producers),
                 card,
-                words,
+                description,
                 None,
             );
         }

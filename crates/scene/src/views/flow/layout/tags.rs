@@ -48,8 +48,8 @@ impl FlowScene {
             let (title, timer) = (record.title.as_ref(), record.timer.as_ref());
             let is_blocking = record.look == RecordLook::Failed && record.station == Station::Lane;
             let text = match (title, timer) {
-                (Some(title), Some((_, left))) => format!("{} · {left}", title.words),
-                (Some(title), None) => title.words.clone(),
+                (Some(title), Some((_, left))) => format!("{} · {left}", title.text),
+                (Some(title), None) => title.text.clone(),
                 (None, Some((_, left))) if is_blocking => left.clone(),
                 (None, _) => continue,
             };

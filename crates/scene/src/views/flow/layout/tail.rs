@@ -173,7 +173,7 @@ impl FlowScene {
             let mut tile = PlacedRecord::new(record, Point::new(0.0, y), (22.0, (slot.h - 10.0).min(26.0)));
             let (pad, size) = if columns.is_narrow { (4.5, 10.0) } else { (10.0, 11.5) };
             tile.rect.x = slot.x + pad;
-            let name = record.title.as_ref().map_or("", |title| &title.words);
+            let name = record.title.as_ref().map_or("", |title| &title.text);
             let (x, name_y) = if is_high {
                 (slot.x + 8.0, slot.y + 0.8 * slot.h)
             } else {

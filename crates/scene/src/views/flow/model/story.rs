@@ -38,8 +38,8 @@ impl Story {
         let (request, texts) = (moment.request, moment.world.dictionary());
         let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-        let title = |words: String, is_label| RecordTitle {
-            words,
+        let title = |caption: String, is_label| RecordTitle {
+            text: caption,
             is_label,
             rank: None,
         };
@@ -78,7 +78,7 @@ impl Story {
             let Some(id) = id(name) else { continue };
             let own = match label {
                 Some(label) => title(label, true),
-                None => title(text(id).unwrap_or_else(|| name.words()), false),
+                None => title(text(id).unwrap_or_else(|| name.label()), false),
             };
             match titles.iter_mut().find(|(other, _)| *other == id) {
                 Some((_, title)) if own.is_label => *title = own,

@@ -27,7 +27,7 @@ fn faults(scene: &FlowScene) -> Vec<String> {
         if !tiles.next().is_some_and(is_seen) || tiles.next().is_some() {
             faults.push(format!(
                 "{} is not in view once",
-                scene.model.story.name(record.id).words()
+                scene.model.story.name(record.id).label()
             ));
         }
     }

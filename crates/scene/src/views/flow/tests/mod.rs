@@ -26,7 +26,7 @@ fn model_with(playback: &Playback, size: (f64, f64), key: Option<&str>) -> Rc<Fl
             key: key.map(str::to_owned),
             ..Choices::default()
         },
-        wants_words: true,
+        wants_description: true,
     }))
 }
 

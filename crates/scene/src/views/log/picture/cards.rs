@@ -68,11 +68,11 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], ro
             _ => Target::Producers,
         });
         target.into_iter().for_each(|target| sheet.target(target, rect));
-        sheet.say(writer.words.trim_end());
+        sheet.say(writer.description.trim_end());
         sheet.thing(
             id,
             rect,
-            writer.words.trim_end().to_owned(),
+            writer.description.trim_end().to_owned(),
             target.map_or(Click::NOTHING, Click::on),
         );
     }

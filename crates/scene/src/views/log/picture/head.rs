@@ -46,11 +46,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         right -= files.width() + 6.0;
         let at = Point::new(right + 6.0, y);
         sheet.drawing.hints.extend(files.shapes(at));
-        let (words, click) = (
+        let (description, click) = (
             "Lists the files of this log, or closes the list.".to_owned(),
             Click::on(Target::Files(partition, broker)),
         );
-        sheet.thing(format!("files-{}", log.id), files.frame(at), words, click);
+        sheet.thing(format!("files-{}", log.id), files.frame(at), description, click);
     }
     let title = topic.marks.title.as_ref().filter(|_| is_first);
     let symptom = topic
@@ -111,15 +111,15 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .into_iter()
         .filter(|fact| !fact.is_empty());
     let facts = Vec::from_iter(facts.map(String::as_str)).join(" · ");
-    let mut words = format!(
+    let mut description = format!(
         "{} P{} on {}: {facts}. {}",
         topic.name, partition.index, replica.broker, replica.next
     );
-    words.extend(symptom.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
+    description.extend(symptom.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
     if is_first && !topic.policy.is_empty() {
         sheet.say(format!("Topic {}. {}", topic.name, topic.policy));
     }
-    sheet.say(words.trim_end());
+    sheet.say(description.trim_end());
     let click = if topic.is_shown {
         Click::on(Target::Replica(partition.index, broker))
     } else {
@@ -131,7 +131,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             w: right - log.head.x,
             ..log.head
         },
-        words.trim_end().to_owned(),
+        description.trim_end().to_owned(),
         click,
     );
     if topic.is_shown {

@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     sheet.layer("latest", shapes);
     sheet.keep_clear(frame);
-    let words = format!(
+    let description = format!(
         "{TITLE}: {}.",
         if said.is_empty() {
             "none yet".to_owned()
@@ -47,6 +47,6 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             listed(said)
         }
     );
-    sheet.say(words.clone());
-    sheet.thing("latest".to_owned(), frame, words, Click::NOTHING);
+    sheet.say(description.clone());
+    sheet.thing("latest".to_owned(), frame, description, Click::NOTHING);
 }

@@ -70,11 +70,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         }
         let bar = Rect::new(slot.x, top, slot.w, floor - top);
         sheet.keep_clear(bar);
-        let words = format!(
+        let description = format!(
             "The timestamp of offset {} {said}.",
             log.replica.strip.columns[index].offsets.start
         );
-        sheet.thing(format!("life-{}-{index}", log.id), bar, words, Click::NOTHING);
+        sheet.thing(format!("life-{}-{index}", log.id), bar, description, Click::NOTHING);
     }
     let name = text_at(
         log.lives.right(),

@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             ..Consumer::new(reader.mood)
         };
         shapes.extend(consumer.shapes(symbol.centre(), radius));
-        let (labels, said) = words(
+        let (labels, said) = fitting_labels(
             reader,
             Rect::new(row.x, way.bottom(), row.w, log.line),
             symbol.centre().x,
@@ -99,14 +99,14 @@ fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape>
 
 /// Returns the group's labels that fit into `row`, placed close to the x `near`, and the text of all labels as a
 /// sentence.
-fn words(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
+fn fitting_labels(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
     let label = |text: &str, ink: Ink| text_at(0.0, row.centre().y, font, text).ink(ink);
     let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];
     all.extend(
         reader
             .counts
             .iter()
-            .map(|count| label(&count.words, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong()),
+            .map(|count| label(&count.label, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong()),
     );
     all.extend([
         label(reader.level, Ink::Soft).mono(),

@@ -112,7 +112,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
             let kind = is_tombstone
                 .then_some("tombstone")
                 .or(replica.strip.is_freed(place).then_some("only in the remote store"))
-                .or(replica.outcomes[place].map(Outcome::words));
+                .or(replica.outcomes[place].map(Outcome::label));
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {
                 Click::on(Target::Record(*id))
@@ -130,11 +130,11 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         ColumnContent::Deleted => ("deleted".to_owned(), Click::NOTHING),
         ColumnContent::More | ColumnContent::Nothing => ("not shown".to_owned(), Click::NOTHING),
     };
-    let words = match (column.offsets.start, column.offsets.end - 1) {
+    let tooltip = match (column.offsets.start, column.offsets.end - 1) {
         (first, last) if first == last => format!("Offset {}, {what}", grouped(first)),
         (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
     };
-    sheet.thing(format!("entry-{}-{place}", log.id), rect, words, click);
+    sheet.thing(format!("entry-{}-{place}", log.id), rect, tooltip, click);
     if log.topic.is_shown && replica.is_read {
         let (pointed, index) = (sheet.shown.pointed.clone(), replica.id.0.index);
         let is_here =

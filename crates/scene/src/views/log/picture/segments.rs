@@ -20,7 +20,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
         )
     };
     let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
-    for (frame, (state, words)) in replica
+    for (frame, (state, label)) in replica
         .strip
         .frames
         .iter()
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
                 ..rect
             },
             *state,
-            words,
+            label,
             sheet.font,
         ));
     }
@@ -53,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
 }
 
 /// Draws the frame of a segment with its label. A closed segment gets a ring for its remaining retention time.
-pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -> Vec<Shape> {
+pub(super) fn segment(rect: Rect, state: SegmentState, label: &str, font: f64) -> Vec<Shape> {
     let (ground, ink) = match state {
         SegmentState::Active => (Ink::Panel.fill(), Ink::Text),
         SegmentState::Expired | SegmentState::Dirty => (Ink::Warn.fill().faded(0.14), Ink::Warn),
@@ -67,7 +67,7 @@ pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -
         Point::new(rect.x + 4.0, rect.y + 0.72 * font),
     );
     let size = (font - 1.0)
-        .min((rect.w - 4.0) / (0.58 * words.chars().count().max(1) as f64))
+        .min((rect.w - 4.0) / (0.58 * label.chars().count().max(1) as f64))
         .max(9.0);
     if let SegmentState::Closed(Some(left)) = state
         && rect.w >= 6.5 * font
@@ -80,6 +80,6 @@ pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -
         ));
         at.x += 1.3 * font;
     }
-    shapes.push(ink.text(text_at(at.x, at.y, size, words).fit(rect.right() - at.x + 1.0)));
+    shapes.push(ink.text(text_at(at.x, at.y, size, label).fit(rect.right() - at.x + 1.0)));
     shapes
 }

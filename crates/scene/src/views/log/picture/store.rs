@@ -27,21 +27,21 @@ pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, symptom: Option<&str
         .iter()
         .filter(|frame| !frame.segments.is_empty());
     let segments = partitura_format::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
-    let mut words = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
-    words.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
-    sheet.say(words.clone());
-    sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
+    let mut text = format!("The remote store has {segments} of P{}.", log.replica.id.0.index);
+    text.extend(symptom.map(|symptom| format!(" Its trouble: {symptom}.")));
+    sheet.say(text.clone());
+    sheet.thing(format!("log-{}", log.id), head, text, Click::NOTHING);
 }
 
 /// Draws the symbols in the remote store's lane: a no-entry sign if it has a symptom, and a bin if all its segments are
 /// deleted.
 pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if let Some((words, is_lost)) = &store.emptied {
+    if let Some((text, is_lost)) = &store.emptied {
         let (ink, side) = (if *is_lost { Ink::Bad } else { Ink::Soft }, log.tiles.h.min(90.0));
         let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
         shapes.extend(symbols::bin(around(centre, 0.8 * side, side), ink));
-        shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
+        shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, text).middle()));
     }
     if store.symptom.is_some() {
         let room = log.lane.right() - log.border(log.replica.strip.columns.len());

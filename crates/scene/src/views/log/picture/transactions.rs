@@ -52,7 +52,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             rect.x + 6.0,
             rect.centre().y + 1.0,
             sheet.font - 1.0,
-            one.outcome.words(),
+            one.outcome.label(),
         );
         // No bracket follows an open one in its row, so the label can use the rest of the row.
         let room = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;

@@ -151,7 +151,7 @@ fn the_two_isolation_levels_get_different_records() {
     let brackets: Vec<_> = replica
         .brackets
         .iter()
-        .map(|one| (one.columns.clone(), one.outcome.words()))
+        .map(|one| (one.columns.clone(), one.outcome.label()))
         .collect();
     assert_eq!(brackets, [(0..2, "committed"), (2..4, "aborted"), (4..6, "committed")]);
     let got: Vec<_> = replica
@@ -161,7 +161,7 @@ fn the_two_isolation_levels_get_different_records() {
             (
                 one.level,
                 &one.got[..],
-                one.counts.iter().map(|count| (&*count.words, count.fault)).collect(),
+                one.counts.iter().map(|count| (&*count.label, count.fault)).collect(),
             )
         })
         .collect();
@@ -177,7 +177,7 @@ fn the_two_isolation_levels_get_different_records() {
         ]
     );
     let again = &scene.topics[0].replicas[0].readers[0].counts[0];
-    assert_eq!((&*again.words, again.fault), ("1 processed again after an abort", None));
+    assert_eq!((&*again.label, again.fault), ("1 processed again after an abort", None));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn an_application_and_its_transactional_id_are_one_writer() {
     };
     assert!(
         writer
-            .words
+            .description
             .contains("reads orders and writes invoices, in transactions. The transactional id billing-c1")
     );
 }
@@ -216,7 +216,7 @@ fn an_open_transaction_lies_over_the_later_ones() {
         .find(|one| one.process.is_none())
         .unwrap();
     let end = "Open in fares-0, the group's offsets. It times out in 55 s. Its producer is gone.";
-    assert!(open.words.ends_with(end), "{}", open.words);
+    assert!(open.description.ends_with(end), "{}", open.description);
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn a_partition_without_its_marker_says_so() {
     let scene = at(&mut run("bank-transfer", &[]), 21_000, None);
     let copies = scene.topics[0].replicas.iter();
     let states: Vec<_> = copies
-        .map(|replica| (replica.brackets[1].outcome.words(), replica.is_in_transaction))
+        .map(|replica| (replica.brackets[1].outcome.label(), replica.is_in_transaction))
         .collect();
     assert_eq!(states, [("committed", false), ("waits for its marker", true)]);
 }
@@ -266,7 +266,7 @@ fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
 
 #[test]
 fn the_retention_of_a_topic_is_not_rounded() {
-    for (ms, words) in [
+    for (ms, expected) in [
         ("100", "100 ms"),
         ("150000", "150 s"),
         ("176400000", "49 h"),
@@ -275,7 +275,7 @@ fn the_retention_of_a_topic_is_not_rounded() {
         let scene = at(&mut run("retention", &[("retention.ms", ms)]), 1_000, None);
         assert_eq!(
             scene.topics[0].policy,
-            format!("A segment is deleted {words} after its youngest record.")
+            format!("A segment is deleted {expected} after its youngest record.")
         );
     }
 }
@@ -348,7 +348,7 @@ fn compaction_does_not_change_the_newest_record_of_a_key() {
     let said = |step: usize| {
         let until_us = open_step("user-profiles", step, 0).step().unwrap().until_us();
         let picture = drawing(&open_step("user-profiles", step, until_us - 1), ViewId::Log, WIDE);
-        picture.thing("latest").words.to_lowercase()
+        picture.thing("latest").description.to_lowercase()
     };
     assert!(said(1).contains("anna at offset 4, ben at offset 5"), "{}", said(1));
     assert!(said(2).contains("anna at offset 4, ben at offset 5"), "{}", said(2));

@@ -21,7 +21,7 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
     shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(name.end())));
     sheet.layer("database", shapes);
     let effects = migration.effects();
-    let words = format!(
+    let description = format!(
         "{} had an effect. Lost: {}. Done twice: {}.",
         counted(effects.applied, "job"),
         grouped(migration.lost()),
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
     sheet.part(
         "effects",
         board.effects,
-        words,
+        description,
         Click::on(Target::System(SystemPart::Migration, None)),
     );
 
@@ -69,14 +69,14 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
     } else {
         column.is_lost.then_some((slot, "lost", "is lost"))
     };
-    if let Some((rect, kind, words)) = fault {
+    if let Some((rect, kind, description)) = fault {
         shapes.extend(pile_ground(rect, Ink::Bad));
         let (subject, sequence) = (sheet.shown.palette.text(column.message.id.0), column.message.id.1);
-        let (id, words) = (
+        let (id, description) = (
             format!("{kind}-{subject}-{sequence}"),
-            format!("Job {sequence} about {subject} {words}."),
+            format!("Job {sequence} about {subject} {description}."),
         );
-        sheet.thing(id, rect, words, Click::NOTHING);
+        sheet.thing(id, rect, description, Click::NOTHING);
     }
     if column.is_lost {
         shapes.extend(cross_symbol(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));

@@ -85,17 +85,17 @@ pub(super) fn draw(
     shapes.extend(Consumer::new(mood).shapes(metric.centre(), 0.5 * size));
     row.layer(sheet, name, shapes);
 
-    let words = format!(
+    let description = format!(
         "The consumer of {name} works {}.",
         if owner == side { "with effects" } else { note }
     );
     if is_queue {
-        sheet.part("consumers of rabbitmq", metric, words, Click::NOTHING);
+        sheet.part("consumers of rabbitmq", metric, description, Click::NOTHING);
     } else {
         let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
         sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
         sheet.target(Target::Group, metric);
-        sheet.part(&group, metric, words, Click::NOTHING);
+        sheet.part(&group, metric, description, Click::NOTHING);
     }
 }
 

@@ -62,17 +62,17 @@ fn way(layout: &Layout, from: Region) -> Vec<Shape> {
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
     let port = inner_edge(rect, region, rect.centre().x);
     let (group, place) = (topic.group().name(), region.name());
-    let (title, name, words, is_down, mut shapes) = match kind {
+    let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
             let own = columns.iter().find(|column| column.origin() == region);
             let edge = own.map(|column| write_edge(sheet, column, port)).unwrap_or_default();
             let name = format!("producers of {}", topic.topic().name);
-            let words = format!("The producers in {place} send {} records a second.", topic.rate());
-            ("producer", name, words, is_down(topic.world()), edge)
+            let description = format!("The producers in {place} send {} records a second.", topic.rate());
+            ("producer", name, description, is_down(topic.world()), edge)
         }
         Client::Consumer => {
             let runs = has_running_consumer(topic);
-            let words = format!(
+            let description = format!(
                 "The group {group} {} in {place}.",
                 if runs { "runs" } else { "does not run" }
             );
@@ -80,7 +80,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
             (
                 group,
                 group.to_owned(),
-                words,
+                description,
                 is_down,
                 read_lines(columns, region, port),
             )
@@ -89,7 +89,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
     shapes.extend(client(kind, rect, title, sheet.font, is_down));
     sheet.layer(format!("{kind:?}-{place}"), shapes);
     let click = Click::on(Target::System(SystemPart::Region(region), None));
-    sheet.part(&part_name(region, &name), rect, words, click);
+    sheet.part(&part_name(region, &name), rect, description, click);
 }
 
 /// The edge from the producer to the end of its log.

@@ -80,12 +80,12 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
     let label = text_at(own.centre().x, 0.0, 1.1 * layout.font, &text).strong().middle();
     let rows = [layout.name_y(origin.other()), layout.gap_y(origin.other())];
     captions.add_near(Ink::Warn, column.edges(), &label, &rows);
-    let words = format!(
+    let description = format!(
         "The group has processed {} of {} in both regions.",
         counted(twice, "record"),
         origin.name()
     );
-    sheet.part(&part_name(origin, "repeats"), own, words, Click::NOTHING);
+    sheet.part(&part_name(origin, "repeats"), own, description, Click::NOTHING);
     shapes
 }
 

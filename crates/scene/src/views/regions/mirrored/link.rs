@@ -110,7 +110,7 @@ fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     let (world, origin) = (sheet.run.world(), column.origin());
     let (from, to) = (origin.name(), origin.other().name());
     let latency = time_down(world.setup().systems.regions.latency_us);
-    let words = if is_open {
+    let description = if is_open {
         format!("MirrorMaker copies from {from} to {to}, {latency} away.")
     } else {
         format!("MirrorMaker cannot copy from {from} to {to}.")
@@ -127,5 +127,5 @@ fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     } else {
         "mirror to east"
     };
-    sheet.part(name, rect, words, click);
+    sheet.part(name, rect, description, click);
 }

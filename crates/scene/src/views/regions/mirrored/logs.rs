@@ -43,8 +43,8 @@ fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
     let (topic, region) = (&log.topic.topic().name, log.region.name());
     sheet.layer(format!("log-{region}-{topic}"), shapes);
     let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");
-    let words = format!("In {region}, P{} of {topic} has {offsets}.", column.pair.partition);
-    sheet.part(&part_name(log.region, topic), rect, words, Click::NOTHING);
+    let description = format!("In {region}, P{} of {topic} has {offsets}.", column.pair.partition);
+    sheet.part(&part_name(log.region, topic), rect, description, Click::NOTHING);
 }
 
 /// Draws the records that only the source has, and their empty slots in the remote log. They are marked as a fault
@@ -76,8 +76,8 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         captions.add_near(Ink::Bad, column.edges(), &label, &rows);
     }
     sheet.layer(format!("tail-{name}"), shapes);
-    let words = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));
-    sheet.part(&part_name(origin, "tail"), own, words, Click::NOTHING);
+    let description = format!("Only {name} has {}.", counted(pair.metrics.not_mirrored, "record"));
+    sheet.part(&part_name(origin, "tail"), own, description, Click::NOTHING);
 }
 
 fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {

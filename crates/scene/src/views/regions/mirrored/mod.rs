@@ -154,11 +154,11 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let long = label(format!("{}{state}", capitalised(name)));
     shapes.push(ink.text(long.or(label(capitalised(name)), end - x)));
     sheet.layer(format!("region-{name}"), shapes);
-    let words = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
+    let description = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
     sheet.part(
         name,
         rect,
-        words,
+        description,
         Click::on(Target::System(SystemPart::Region(region), None)),
     );
 }

@@ -67,13 +67,15 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     shapes.extend(draw_tiles(pile.collect::<Vec<_>>().iter()));
     sheet.layer("producer", shapes);
     let unanswered = sheet.run.projections().traffic.unanswered(model.partition);
-    let words = format!(
+    let description = format!(
         "The producer has no acknowledgement for {}.",
         counted(unanswered, "record")
     );
     sheet.target(Target::Producers, rect);
-    sheet.say(words.clone());
-    sheet.thing("producer".to_owned(), rect, words, Click::NOTHING).value = Some(unanswered);
+    sheet.say(description.clone());
+    sheet
+        .thing("producer".to_owned(), rect, description, Click::NOTHING)
+        .value = Some(unanswered);
 }
 
 /// Draws a tick or a cross for each controller, but only while at least one is down.

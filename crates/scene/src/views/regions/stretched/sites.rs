@@ -44,13 +44,13 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             (_, _, true) => "follows, and is in sync".to_owned(),
             _ => "is not in sync".to_owned(),
         };
-        let words = format!("Broker {id} in rack {} {state}.", site.rack);
+        let description = format!("Broker {id} in rack {} {state}.", site.rack);
         sheet.target(Target::Broker(site.broker), rect);
-        sheet.say(words.clone());
+        sheet.say(description.clone());
         sheet.thing(
             format!("site-{id}"),
             rect,
-            words,
+            description,
             Click::on(Target::Broker(site.broker)),
         );
     }

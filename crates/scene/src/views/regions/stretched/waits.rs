@@ -29,12 +29,14 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     }
     sheet.layer("waits", shapes);
     let last = all.iter().rfind(|wait| wait.is_over).map(|wait| wait.us);
-    let words = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
+    let description = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
         format!("The last write was acknowledged after {}.", time_down(us))
     });
     sheet.part_place("waits", room);
-    sheet.say(words.clone());
-    sheet.thing("part-waits".to_owned(), room, words, Click::NOTHING).value = last;
+    sheet.say(description.clone());
+    sheet
+        .thing("part-waits".to_owned(), room, description, Click::NOTHING)
+        .value = last;
 }
 
 /// Draws one write: its record, a bar for its latency, and a tick once it is acknowledged.

@@ -76,7 +76,7 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
         tier.facts.iter().any(|(_, value)| value.starts_with("paused ")),
         "{tier:?}"
     );
-    assert!(tier.cells[0].words.contains("due in") && !tier.cells[0].is_due);
+    assert!(tier.cells[0].description.contains("due in") && !tier.cells[0].is_due);
     let later = played.at(12);
     assert_eq!(later.columns[1].waiting, 0);
     assert_eq!(

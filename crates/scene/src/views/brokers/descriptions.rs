@@ -20,7 +20,7 @@ use tiny_sort::stable::sort;
 const QUEUE_TO_SAY_US: Micros = 50_000;
 
 pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&RollingFacts>) {
-    if !sheet.request.wants_words {
+    if !sheet.request.wants_description {
         return;
     }
     let view = cluster.view;
@@ -131,7 +131,7 @@ pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
             )
         }
         Some((_, status @ (ProcessStatus::Paused | ProcessStatus::Stopped))) => {
-            format!("Controller {number} is {}.", status.words())
+            format!("Controller {number} is {}.", status.label())
         }
         _ => format!("Controller {number} is not running."),
     }

@@ -6,7 +6,7 @@ use tiny_sort::stable::sort_by_key;
 
 /// The names needed to describe nodes, topics and partitions in the text about a run.
 #[derive(Clone, Copy)]
-pub struct Words<'a> {
+pub struct Labels<'a> {
     /// The names of topics and keys by id.
     pub names: Names<'a>,
     /// The topic in the picture. Its partitions have short names such as `P2`.
@@ -33,10 +33,10 @@ pub fn node(node: NodeId) -> String {
 }
 
 /// The names of the nodes in a set. A large set gets a summary.
-fn nodes(set: NodeSet, words: &Words) -> String {
+fn nodes(set: NodeSet, labels: &Labels) -> String {
     let name = |of: NodeId| match of.number() {
         0 => format!("the {}", node(of).replace(" 0", "s")),
-        _ => words.node(of),
+        _ => labels.node(of),
     };
     let mut parts = set.parts();
     sort_by_key(&mut parts, |of| !matches!(of, NodeId::Broker(_)));
@@ -49,7 +49,7 @@ fn nodes(set: NodeSet, words: &Words) -> String {
 }
 
 /// Partition names as on the page: `P2`, or `__consumer_offsets-12` for a partition of another topic.
-impl Style for Words<'_> {
+impl Style for Labels<'_> {
     fn names(&self) -> Names<'_> {
         self.names
     }
@@ -93,8 +93,8 @@ mod tests {
             topics: &[],
             brokers: BrokerIds::PLAIN,
         };
-        let words = Words { names, topic: None };
-        let nodes = |set| words.nodes(set);
+        let labels = Labels { names, topic: None };
+        let nodes = |set| labels.nodes(set);
         let set = |names: &[NodeId]| nodes(names.iter().copied().collect());
         assert_eq!(
             set(&[NodeId::Broker(3), NodeId::Controller(3)]),

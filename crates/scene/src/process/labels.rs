@@ -6,8 +6,8 @@ use partitura_format::time_exact;
 
 impl ProcessStatus {
     /// The state in a word or two: `crashed`, `200 ms each`.
-    pub fn words(self) -> String {
-        let words = match self {
+    pub fn label(self) -> String {
+        let label = match self {
             Self::Running => "runs",
             Self::Working => "works",
             Self::Idle => "waits",
@@ -27,31 +27,31 @@ impl ProcessStatus {
             Self::PoweredOff => "no power",
             Self::Removed => "removed",
         };
-        words.to_owned()
+        label.to_owned()
     }
 
     /// Returns the status label of a broker, such as `cut off, fenced`. Fencing is listed separately, because the
     /// controller fences a broker only once it notices the failure.
     pub fn broker_text(self, broker: &BrokerView) -> String {
         if broker.unfenced || matches!(self, Self::Fenced | Self::Removed) {
-            self.words()
+            self.label()
         } else {
-            self.words() + ", fenced"
+            self.label() + ", fenced"
         }
     }
 
     /// Returns the status label, with `down` for a process that has ended for any reason except removal.
-    pub fn simple_words(self) -> String {
+    pub fn simple_label(self) -> String {
         if self.is_gone() && self != Self::Removed {
             "down".to_owned()
         } else {
-            self.words()
+            self.label()
         }
     }
 
-    /// Returns the [status label](Self::words); `None` if there is nothing to report.
+    /// Returns the [status label](Self::label); `None` if there is nothing to report.
     pub fn notice(self) -> Option<String> {
-        (self != Self::Running).then(|| self.words())
+        (self != Self::Running).then(|| self.label())
     }
 
     /// Returns a status label for a narrow box; `None` if there is nothing to report.
