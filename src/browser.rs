@@ -111,7 +111,7 @@ pub fn transferred_text(transfer: &DataTransfer) -> Vec<u8> {
 
 /// Grows the wasm memory once, ahead of many small allocations. Otherwise each 64 KB would cost a slow call to the
 /// browser.
-pub fn make_room(bytes: usize) {
+pub fn reserve_memory(bytes: usize) {
     drop(std::hint::black_box(Vec::<u8>::with_capacity(bytes)));
 }
 

@@ -14,7 +14,7 @@ mod presets;
 mod recovery;
 mod shortcuts;
 
-use crate::browser::{announce, handle_panics, make_room};
+use crate::browser::{announce, handle_panics, reserve_memory};
 use crate::class::{self, HomeworkRecorder};
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
@@ -57,7 +57,7 @@ const LESSON_BYTES: usize = 32_000_000;
 pub fn mount() {
     handle_panics();
     Theme::stored().apply();
-    make_room(LESSON_BYTES);
+    reserve_memory(LESSON_BYTES);
     spawn_local(async {
         // The start page stays usable meanwhile, so the URL may name another lesson by the time the first has loaded.
         while !address::has_lesson(address::scenario()) {

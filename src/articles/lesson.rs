@@ -18,7 +18,7 @@ pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
     for (number, step) in lesson.steps.iter().enumerate() {
         pictures.execute(Intent::GoToStep(number));
         sections.push(step::played(step, &mut pictures)?);
-        previews.extend(pictures.picture(preview::ROOM));
+        previews.extend(pictures.picture(preview::PICTURE_SIZE));
     }
     if pictures.playback().has_summary_next() {
         pictures.execute(Intent::NextStep);

@@ -6,7 +6,7 @@ use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 
 /// The width and height of the picture in a preview. With the caption and `SCALE`, this gives the usual 1200 × 630
 /// pixels.
-pub(super) const ROOM: (f64, f64) = (800.0, 384.0);
+pub(super) const PICTURE_SIZE: (f64, f64) = (800.0, 384.0);
 const SCALE: f32 = 1.5;
 
 /// Returns the path on the site of the preview image of the lesson `id`.

@@ -60,14 +60,14 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     })
 }
 
-/// Renders `picture` as inline SVG. A picture that is larger than `room` scrolls, as in the app.
-fn svg(class: &'static str, picture: &Still, room: (f64, f64)) -> Html {
+/// Renders `picture` as inline SVG. A picture that is larger than `available` scrolls, as in the app.
+fn svg(class: &'static str, picture: &Still, available: (f64, f64)) -> Html {
     let (width, height) = picture.size;
     let view_box = format!("0 0 {} {}", px(width), px(height));
     let style = format!(
         "--wide:{:.1}%;--high:{:.1}%",
-        100.0 * width / room.0,
-        100.0 * height / room.1
+        100.0 * width / available.0,
+        100.0 * height / available.1
     );
     html! {
         <svg class={classes!("drawing-picture", class)} viewBox={view_box} {style} aria-hidden="true">

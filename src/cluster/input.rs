@@ -1,7 +1,7 @@
 //! The input box for pasted text and files, with the result of parsing each input.
 
 use super::store::{ClusterStore, SharedReport};
-use crate::browser::{make_room, transferred_text};
+use crate::browser::{reserve_memory, transferred_text};
 use crate::components::button::button;
 use crate::components::code_block::code_block;
 use crate::components::form::{note, warning};
@@ -131,7 +131,7 @@ fn typed(event: &Event) -> Option<Vec<u8>> {
 }
 
 fn add(session: &mut Session, text: &[u8], file: Option<&str>) {
-    make_room(text.len().min(MAX_BYTES) * BYTES_PER_BYTE);
+    reserve_memory(text.len().min(MAX_BYTES) * BYTES_PER_BYTE);
     session.add(text, file);
 }
 

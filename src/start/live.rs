@@ -18,8 +18,8 @@ const PAUSE_MS: u32 = 2_000;
 #[partitura_component::component]
 pub(super) fn Live() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
-    let room = use_node_ref();
-    let size = use_size(room.clone());
+    let container = use_node_ref();
+    let size = use_size(container.clone());
     let (page, shown) = (context.read(), context.shown(Side::Left));
     let playback = &page.playback;
     // The still picture stays until the run has reached the clip.
@@ -49,7 +49,7 @@ pub(super) fn Live() -> Html {
     let caption = live::caption(playback, &shown);
     html! {
         <>
-            <div class="live-picture moving" ref={room} style={size.map(|(width, _)| format!("--scale:{:.4}", live::scale(width)))}>
+            <div class="live-picture moving" ref={container} style={size.map(|(width, _)| format!("--scale:{:.4}", live::scale(width)))}>
                 if let Some(size) = size {
                     <DrawnPicture view={ViewId::Flow} side={Side::Left} size={live::size(size)} is_preview=true />
                 }

@@ -40,12 +40,12 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     use_effect({
         let area = area.clone();
         move || {
-            let Some((room, place)) = area.cast().as_ref().and_then(PositionInView::measure) else {
+            let Some((viewport, place)) = area.cast().as_ref().and_then(PositionInView::measure) else {
                 return;
             };
             // Scroll only after a change, so that the user can scroll away.
             if last.replace(Some((step, place))) != Some((step, place)) {
-                room.set_scroll_top(place.nearest_scroll_top(room.scroll_top()));
+                viewport.set_scroll_top(place.nearest_scroll_top(viewport.scroll_top()));
             }
         }
     });
@@ -58,7 +58,7 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
 struct PositionInView {
     top: i32,
     height: i32,
-    room_height: i32,
+    viewport_height: i32,
 }
 
 impl PositionInView {
@@ -66,21 +66,21 @@ impl PositionInView {
     /// author picks an element to highlight.
     fn measure(area: &Element) -> Option<(Element, Self)> {
         let around = |selector| area.closest(selector).ok().flatten();
-        let room = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
-        let (thing, seen) = (area.get_bounding_client_rect(), room.get_bounding_client_rect());
+        let viewport = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
+        let (thing, seen) = (area.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         let place = Self {
-            top: (thing.top() - seen.top()).round() as i32 + room.scroll_top(),
+            top: (thing.top() - seen.top()).round() as i32 + viewport.scroll_top(),
             height: thing.height().round() as i32,
-            room_height: room.client_height(),
+            viewport_height: viewport.client_height(),
         };
-        Some((room, place))
+        Some((viewport, place))
     }
 
     /// Returns the scroll offset nearest to `now` that shows the area. If the area is taller than the viewport, its top
     /// is shown.
     fn nearest_scroll_top(self, now: i32) -> i32 {
-        let margin = ((self.room_height - self.height) / 2).clamp(0, MARGIN);
-        now.max(self.top + self.height + margin - self.room_height)
+        let margin = ((self.viewport_height - self.height) / 2).clamp(0, MARGIN);
+        now.max(self.top + self.height + margin - self.viewport_height)
             .min(self.top - margin)
     }
 }

@@ -9,16 +9,16 @@ pub const TAG_HEIGHT: f64 = 19.0;
 
 /// Positions the record names and lesson labels of one picture, and tracks which space is taken.
 pub struct TagPlaces {
-    room: Rect,
+    bounds: Rect,
     taken: Vec<Rect>,
     avoided: Vec<Rect>,
 }
 
 impl TagPlaces {
-    /// Creates a layout within `room`. `taken` holds the bounding boxes of the texts that are already in the picture.
-    pub fn new(room: Rect, taken: Vec<Rect>) -> Self {
+    /// Creates a layout within `bounds`. `taken` holds the bounding boxes of the texts that are already in the picture.
+    pub fn new(bounds: Rect, taken: Vec<Rect>) -> Self {
         Self {
-            room,
+            bounds,
             taken,
             avoided: Vec::new(),
         }
@@ -31,7 +31,7 @@ impl TagPlaces {
     }
 
     fn widest(&self) -> f64 {
-        (0.5 * self.room.w).min(250.0)
+        (0.5 * self.bounds.w).min(250.0)
     }
 
     /// Positions a callout with the tile's name. Does nothing if the tile has no name.
@@ -82,7 +82,7 @@ impl TagPlaces {
     /// Finds and reserves the free position for a frame that is closest to the top edge of `near`, or else to its
     /// bottom edge. If none is free, the frame covers other text.
     fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
-        let room = self.room;
+        let bounds = self.bounds;
         let place = |rows: i32, sideways: i32, is_below: bool| {
             let away = 7.0 * f64::from(rows.abs());
             let y = if is_below {
@@ -98,7 +98,7 @@ impl TagPlaces {
                 + if rows < 0 { 200.0 } else { 0.0 };
             (
                 cost,
-                Rect::new(x.min(room.w - width - 2.0).max(2.0), y, width, TAG_HEIGHT),
+                Rect::new(x.min(bounds.w - width - 2.0).max(2.0), y, width, TAG_HEIGHT),
             )
         };
         // A label without a line may overlap its target, in case the target fills the bounds.
@@ -106,7 +106,7 @@ impl TagPlaces {
             (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
         });
         let mut places: Vec<(f64, Rect)> = all
-            .filter(|(_, frame)| frame.y >= room.y && frame.bottom() <= room.bottom())
+            .filter(|(_, frame)| frame.y >= bounds.y && frame.bottom() <= bounds.bottom())
             .collect();
         let beside = Rect::new(
             near.x - width - 2.0,

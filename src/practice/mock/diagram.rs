@@ -20,10 +20,10 @@ pub(super) struct DiagramProps {
 
 #[partitura_component::component]
 pub(super) fn Diagram(DiagramProps { challenge, design }: &DiagramProps) -> Html {
-    let room = if is_phone() { PHONE } else { DESK };
+    let size = if is_phone() { PHONE } else { DESK };
     let Some(picture) = plan_of(challenge, design)
         .ok()
-        .and_then(|plan| design_picture(plan, room))
+        .and_then(|plan| design_picture(plan, size))
     else {
         return Html::default();
     };

@@ -28,10 +28,10 @@ pub struct DrawingViewProps {
 /// A picture that fills the remaining space of its view, and scrolls if it needs more.
 #[partitura_component::component]
 pub fn DrawingView(&DrawingViewProps { view, side }: &DrawingViewProps) -> Html {
-    let room = use_node_ref();
-    let size = use_size(room.clone());
+    let container = use_node_ref();
+    let size = use_size(container.clone());
     html! {
-        <div class="drawing-room" ref={room} data-picture="">
+        <div class="drawing-room" ref={container} data-picture="">
             // The key resets the animation, so that no record moves from one view into the next.
             { for size.map(|size| html! { <DrawnPicture key={view.name()} {view} {side} {size} /> }) }
         </div>

@@ -133,8 +133,8 @@ impl Topic {
             .retain(|old| count.is_none_or(|count| old.index < count) && find(&later, old.index).is_none());
         self.partitions.append(&mut later);
         sort_by_key(&mut self.partitions, |partition| partition.index);
-        let has_room = |count: &u32| self.partitions.last().is_none_or(|last| last.index < *count);
-        self.partition_count = count.or(self.partition_count).filter(has_room);
+        let covers_all_partitions = |count: &u32| self.partitions.last().is_none_or(|last| last.index < *count);
+        self.partition_count = count.or(self.partition_count).filter(covers_all_partitions);
     }
 
     /// Merges in later settings. `kafka-topics` prints values without their origin, and `kafka-configs` prints only the

@@ -1,6 +1,6 @@
 //! The exact formulas, each with its numbers.
 
-use super::load::{DAY_S, MIN_ROOM, PartitionNeed};
+use super::load::{DAY_S, MIN_HEADROOM, PartitionNeed};
 use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
@@ -83,15 +83,15 @@ impl ClusterSize {
             ),
             formula(
                 "Room",
-                four_digits_rounded(load.room),
-                format!("peak ÷ average; at least {MIN_ROOM}, to catch up after a pause"),
-                format!("max({}, {MIN_ROOM})", four_digits_rounded(given.peak)),
+                four_digits_rounded(load.headroom),
+                format!("peak ÷ average; at least {MIN_HEADROOM}, to catch up after a pause"),
+                format!("max({}, {MIN_HEADROOM})", four_digits_rounded(given.peak)),
             ),
             formula(
                 "Peak writes",
                 peak.clone(),
                 "writes × room",
-                format!("{writes} × {}", four_digits_rounded(load.room)),
+                format!("{writes} × {}", four_digits_rounded(load.headroom)),
             ),
             formula(
                 "Network in",

@@ -6,7 +6,7 @@ use partitura_format::four_digits_rounded;
 
 /// The minimum headroom factor over the average load. At 100 % utilization, a consumer or a broker never catches up
 /// after a pause. The value is a guess.
-pub(super) const MIN_ROOM: f64 = 1.25;
+pub(super) const MIN_HEADROOM: f64 = 1.25;
 /// The seconds of a day.
 pub(super) const DAY_S: f64 = 86_400.0;
 
@@ -14,9 +14,9 @@ pub(super) const DAY_S: f64 = 86_400.0;
 /// the peak.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct ClusterLoad {
-    /// The headroom factor: the peak divided by the average, at least `MIN_ROOM`. This is the only safety margin on
+    /// The headroom factor: the peak divided by the average, at least `MIN_HEADROOM`. This is the only safety margin on
     /// throughput.
-    pub room: f64,
+    pub headroom: f64,
     /// Records per second at peak.
     pub peak_rate: f64,
     /// Bytes per second from the producers, on average and after compression.
@@ -50,16 +50,16 @@ impl ClusterLoad {
 
     /// Calculates the load for a day of `day_s` seconds, applying `round` to each intermediate result.
     pub(super) fn with_rounding(given: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
-        let room = given.peak.max(MIN_ROOM);
+        let headroom = given.peak.max(MIN_HEADROOM);
         let writes = round(given.rate * given.record_bytes / given.compression);
-        let peak_writes = round(writes * room);
+        let peak_writes = round(writes * headroom);
         let daily = round(writes * day_s);
         let stored = round(daily * given.retention_days * given.copies);
         let disk = round(stored * 100.0 / (100.0 - given.free_disk_percent));
         let local = round(daily * given.local_days.min(given.retention_days) * given.copies);
         Self {
-            room,
-            peak_rate: round(given.rate * room),
+            headroom,
+            peak_rate: round(given.rate * headroom),
             writes,
             peak_writes,
             network_in: round(peak_writes * given.copies),

@@ -83,7 +83,7 @@ impl ClusterSize {
                 format!("The average throughput is about {writes}."),
             ),
             (
-                format!("{writes} × {} ≈ {peak}", four_digits_rounded(load.room)),
+                format!("{writes} × {} ≈ {peak}", four_digits_rounded(load.headroom)),
                 format!("I plan for a peak throughput of {peak}."),
             ),
             (

@@ -190,9 +190,9 @@ impl Playing {
             for number in (1..=u8::MAX).take(self.world.consumer_count()) {
                 let node = NodeId::Consumer(number);
                 // A link can hold only a limited number of actions.
-                let has_room = self.actions.len() < Plan::MAX_ACTIONS / 2;
+                let has_capacity = self.actions.len() < Plan::MAX_ACTIONS / 2;
                 let is_known = self.restarts.iter().any(|(other, _)| *other == number);
-                if self.world.process_of(node) == Some(ProcessState::Crashed) && has_room && !is_known {
+                if self.world.process_of(node) == Some(ProcessState::Crashed) && has_capacity && !is_known {
                     self.restarts.push((number, now + RESTART_US));
                 }
             }

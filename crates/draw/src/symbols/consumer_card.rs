@@ -19,14 +19,14 @@ impl CardPlaces {
     }
 
     /// Returns the left and right x of the space to the right of the consumer's symbol.
-    pub fn room(&self) -> (f64, f64) {
+    pub fn content_span(&self) -> (f64, f64) {
         let (centre, radius) = self.dial();
         (centre.x + radius + 9.0, self.0.right() - 7.0)
     }
 
     /// Lays out `count` workers in all the space to the right of the consumer's symbol.
     pub fn workers(&self, count: usize) -> Workers {
-        let (left, right) = self.room();
+        let (left, right) = self.content_span();
         Workers::new(Rect::new(left, self.0.y + 4.0, right - left, self.0.h - 8.0), count)
     }
 
@@ -45,9 +45,9 @@ impl CardPlaces {
             false => ((self.0.h - 10.0).clamp(14.0, 20.0), self.0.centre().y),
         };
         Rect::new(
-            self.room().0,
+            self.content_span().0,
             y - height / 2.0,
-            (right - self.room().0).max(0.0),
+            (right - self.content_span().0).max(0.0),
             height,
         )
     }
@@ -90,7 +90,7 @@ impl ConsumerCard {
         });
         let timeout = self.timeout.clone().filter(|_| card.has_two_rows());
         let state = timeout.or_else(|| self.notice.clone()).or(percent);
-        let ((left, right), state_ink) = (card.room(), if ink == Ink::Ok { Ink::Soft } else { ink });
+        let ((left, right), state_ink) = (card.content_span(), if ink == Ink::Ok { Ink::Soft } else { ink });
         let state = |y: f64| {
             state
                 .as_ref()

@@ -19,17 +19,17 @@ impl Pile {
     /// The maximum number of records in a pile that are drawn as individual tiles.
     pub const MAX_TILES: u64 = 9;
 
-    /// Creates the scale for a pile that is at most `room` pixels long. `half_lag` records beyond the tiles fill half
-    /// of the bar.
-    pub fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
-        Self::with_tiles(0.3, room, tile_width, half_lag)
+    /// Creates the scale for a pile that is at most `max_length` pixels long. `half_lag` records beyond the tiles fill
+    /// half of the bar.
+    pub fn new(max_length: f64, tile_width: f64, half_lag: f64) -> Self {
+        Self::with_tiles(0.3, max_length, tile_width, half_lag)
     }
 
     /// Like `Pile::new`, but the tiles take up to the fraction `share` of the available length.
-    pub fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
+    pub fn with_tiles(share: f64, max_length: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
-        let tiles = ((share * room / pitch) as u64).clamp(1, Self::MAX_TILES);
-        let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
+        let tiles = ((share * max_length / pitch) as u64).clamp(1, Self::MAX_TILES);
+        let bar = ((max_length - tiles as f64 * pitch).max(1.0), half_lag);
         Self { tiles, pitch, bar }
     }
 

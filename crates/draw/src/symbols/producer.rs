@@ -15,10 +15,12 @@ pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
 }
 
 /// Draws a paper plane for each of `count` producers, but at most 12, and no more than stay distinguishable within
-/// `room`.
-pub fn producers(room: Rect, count: usize) -> Vec<Shape> {
-    let count = (count as u64).min(12).min((room.w * room.h / 220.0).max(1.0) as u64);
-    let stack = Stack::fitting(room, count, 56.0).centred(count);
+/// `bounds`.
+pub fn producers(bounds: Rect, count: usize) -> Vec<Shape> {
+    let count = (count as u64)
+        .min(12)
+        .min((bounds.w * bounds.h / 220.0).max(1.0) as u64);
+    let stack = Stack::fitting(bounds, count, 56.0).centred(count);
     let one = |place| producer(stack.place(place).centre(), 0.45 * stack.place(place).w, Ink::Soft);
     (0..count).flat_map(one).collect()
 }

@@ -5,7 +5,7 @@ use crate::{PathData, Rect};
 /// The layout of a stack of equal squares, one per record. The stack grows row by row from the bottom of its bounds.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Stack {
-    room: Rect,
+    bounds: Rect,
     /// The number of squares in a row, or in a column if `is_lying`.
     across: u64,
     /// The distance from one square to the next.
@@ -15,41 +15,41 @@ pub struct Stack {
 }
 
 impl Stack {
-    /// Creates a stack whose squares are about `side` pixels wide and fill the width of `room`.
-    pub fn with_side(room: Rect, side: f64) -> Self {
-        let across = (room.w / side.min(room.h).max(1.0)).ceil().max(1.0);
+    /// Creates a stack whose squares are about `side` pixels wide and fill the width of `bounds`.
+    pub fn with_side(bounds: Rect, side: f64) -> Self {
+        let across = (bounds.w / side.min(bounds.h).max(1.0)).ceil().max(1.0);
         Self {
-            room,
+            bounds,
             across: across as u64,
-            pitch: room.w.max(0.0) / across,
+            pitch: bounds.w.max(0.0) / across,
             is_lying: false,
         }
     }
 
-    /// Creates a stack with the largest squares of which `count` fit into `room`, up to a side of `largest` pixels.
-    pub fn fitting(room: Rect, count: u64, largest: f64) -> Self {
+    /// Creates a stack with the largest squares of which `count` fit into `bounds`, up to a side of `largest` pixels.
+    pub fn fitting(bounds: Rect, count: u64, largest: f64) -> Self {
         let pitch = |across: u64| {
-            (room.w / across as f64)
-                .min(room.h / count.div_ceil(across) as f64)
+            (bounds.w / across as f64)
+                .min(bounds.h / count.div_ceil(across) as f64)
                 .clamp(0.0, largest)
         };
         let across = (1..=count).max_by(|a, b| pitch(*a).total_cmp(&pitch(*b))).unwrap_or(1);
         Self {
-            room,
+            bounds,
             across,
             pitch: pitch(across),
             is_lying: false,
         }
     }
 
-    /// Creates a stack that grows leftwards from the right edge of `room`, with the largest squares of which `count`
+    /// Creates a stack that grows leftwards from the right edge of `bounds`, with the largest squares of which `count`
     /// fit, up to a side of `largest` pixels.
-    pub fn lying(room: Rect, count: u64, largest: f64) -> Self {
-        let turned = Self::fitting(Rect::new(0.0, 0.0, room.h, room.w), count, largest);
+    pub fn lying(bounds: Rect, count: u64, largest: f64) -> Self {
+        let turned = Self::fitting(Rect::new(0.0, 0.0, bounds.h, bounds.w), count, largest);
         // Use as few rows as possible, so that shallow bounds get a single row.
-        let across = count.div_ceil(((room.w / turned.pitch.max(0.1) + 1e-6) as u64).max(1));
+        let across = count.div_ceil(((bounds.w / turned.pitch.max(0.1) + 1e-6) as u64).max(1));
         Self {
-            room,
+            bounds,
             across: across.clamp(1, turned.across),
             is_lying: true,
             ..turned
@@ -57,31 +57,31 @@ impl Stack {
     }
 
     /// Returns this stack, with squares of the same size, in other bounds.
-    pub fn within(self, room: Rect) -> Self {
-        Self { room, ..self }
+    pub fn within(self, bounds: Rect) -> Self {
+        Self { bounds, ..self }
     }
 
     /// Returns this stack moved up, so that `count` squares are vertically centred in its bounds.
     pub fn centred(self, count: u64) -> Self {
         let height = count.div_ceil(self.across) as f64 * self.pitch;
-        let h = f64::midpoint(self.room.h, height);
-        self.within(Rect { h, ..self.room })
+        let h = f64::midpoint(self.bounds.h, height);
+        self.within(Rect { h, ..self.bounds })
     }
 
     /// How many squares fit.
     pub fn capacity(&self) -> u64 {
-        let depth = if self.is_lying { self.room.w } else { self.room.h };
+        let depth = if self.is_lying { self.bounds.w } else { self.bounds.h };
         self.across * ((depth / self.pitch.max(0.1) + 1e-6) as u64).max(1)
     }
 
     /// Returns the rectangle of the square with the zero-based index `number`.
     pub fn place(&self, number: u64) -> Rect {
-        let (pitch, middle) = (self.pitch, self.room.centre());
+        let (pitch, middle) = (self.pitch, self.bounds.centre());
         let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
         let deep = (number / self.across + 1) as f64 * pitch;
         let (x, y) = match self.is_lying {
-            true => (self.room.right() - deep, middle.y + aside),
-            false => (middle.x + aside, self.room.bottom() - deep),
+            true => (self.bounds.right() - deep, middle.y + aside),
+            false => (middle.x + aside, self.bounds.bottom() - deep),
         };
         Rect::new(x, y, pitch, pitch).inset(0.09 * pitch)
     }
@@ -102,13 +102,13 @@ mod tests {
 
     #[test]
     fn all_squares_lie_in_the_room_and_none_on_another() {
-        for room in [Rect::new(5.0, 7.0, 200.0, 30.0), Rect::new(0.0, 0.0, 37.0, 160.0)] {
+        for bounds in [Rect::new(5.0, 7.0, 200.0, 30.0), Rect::new(0.0, 0.0, 37.0, 160.0)] {
             for count in [1, 2, 7, 40, 150] {
-                for stack in [Stack::fitting(room, count, 30.0), Stack::lying(room, count, 30.0)] {
+                for stack in [Stack::fitting(bounds, count, 30.0), Stack::lying(bounds, count, 30.0)] {
                     assert!(stack.capacity() >= count, "{stack:?}");
                     let places: Vec<Rect> = (0..count).map(|number| stack.place(number)).collect();
                     for (number, place) in places.iter().enumerate() {
-                        assert!(room.contains(place), "{stack:?} {number}");
+                        assert!(bounds.contains(place), "{stack:?} {number}");
                         assert!(!places[..number].iter().any(|other| other.overlaps(place)));
                     }
                 }

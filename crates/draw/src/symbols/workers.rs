@@ -6,7 +6,7 @@ use crate::{Ink, PathData, Point, Rect, Shape, around};
 /// The grid layout of a consumer's workers within a rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Workers {
-    room: Rect,
+    bounds: Rect,
     count: usize,
     columns: usize,
     /// The height of a row. A worker with its record is twice as wide.
@@ -19,17 +19,19 @@ impl Workers {
     /// The minimum row height, in pixels, at which a worker's person icon is drawn beside its record.
     const MIN_PERSON: f64 = 11.0;
 
-    /// Lays out `count` workers in `room`. Uses one column if its rows are high enough, and otherwise the number of
+    /// Lays out `count` workers in `bounds`. Uses one column if its rows are high enough, and otherwise the number of
     /// columns that makes the workers largest.
-    pub fn new(room: Rect, count: usize) -> Self {
+    pub fn new(bounds: Rect, count: usize) -> Self {
         let pitch = |columns: usize| {
             let rows = count.div_ceil(columns) as f64;
-            (room.h / rows).min(room.w / (2.0 * columns as f64)).min(Self::PITCH)
+            (bounds.h / rows)
+                .min(bounds.w / (2.0 * columns as f64))
+                .min(Self::PITCH)
         };
         let largest = (1..=count).rev().max_by(|a, b| pitch(*a).total_cmp(&pitch(*b)));
         let columns = largest.filter(|_| pitch(1) < 15.0).unwrap_or(1);
         Self {
-            room,
+            bounds,
             count,
             columns,
             pitch: pitch(columns),
@@ -40,8 +42,8 @@ impl Workers {
     pub fn place(&self, worker: usize) -> Rect {
         let rows = self.count.div_ceil(self.columns);
         let (column, row) = (worker / rows, worker % rows);
-        let x = self.room.right() - self.pitch * (2.0 * (self.columns - 1 - column) as f64 + 0.5);
-        let y = self.room.centre().y + self.pitch * (row as f64 - (rows - 1) as f64 / 2.0);
+        let x = self.bounds.right() - self.pitch * (2.0 * (self.columns - 1 - column) as f64 + 0.5);
+        let y = self.bounds.centre().y + self.pitch * (row as f64 - (rows - 1) as f64 / 2.0);
         around(Point::new(x, y), 0.74 * self.pitch, 0.84 * self.pitch)
     }
 

@@ -43,7 +43,7 @@ fn homogeneous(group: &Numbered) -> Owners {
     let mut free: VecDeque<usize> = (0..count)
         .filter(|partition| !group.members.iter().any(|member| member.owned.contains(partition)))
         .collect();
-    let mut room = Vec::with_capacity(members);
+    let mut unfilled = Vec::with_capacity(members);
     for (member, claimant) in group.members.iter().enumerate() {
         let quota = quota(member);
         for (index, &partition) in claimant.owned.iter().enumerate() {
@@ -53,10 +53,10 @@ fn homogeneous(group: &Numbered) -> Owners {
                 free.push_back(partition);
             }
         }
-        room.push(quota.saturating_sub(claimant.owned.len()));
+        unfilled.push(quota.saturating_sub(claimant.owned.len()));
     }
-    for (member, room) in room.into_iter().enumerate() {
-        for _ in 0..room {
+    for (member, unfilled) in unfilled.into_iter().enumerate() {
+        for _ in 0..unfilled {
             let Some(partition) = free.pop_front() else { break };
             owners[partition] = Some(member);
         }

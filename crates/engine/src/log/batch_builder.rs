@@ -55,7 +55,7 @@ impl BatchBuilder {
 
     /// Reserves space for that many records, which avoids moving the list while it grows.
     #[must_use]
-    pub(crate) fn with_room_for(mut self, records: usize) -> Self {
+    pub(crate) fn with_capacity_for(mut self, records: usize) -> Self {
         self.records.reserve_exact(records);
         self
     }

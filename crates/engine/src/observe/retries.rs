@@ -106,8 +106,8 @@ impl Focus<'_> {
                     let name = self.group().name_for(role);
                     for app in self.open_apps().filter(|app| **app.consumer().group() == *name) {
                         view.dead += app.dead_letters().len() as u64;
-                        let room = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
-                        let letters = app.dead_letters().iter().take(room).map(|letter| {
+                        let remaining = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
+                        let letters = app.dead_letters().iter().take(remaining).map(|letter| {
                             let failed = failed_view(letter.partition, letter.offset, &letter.record, letter.headers);
                             FailedView {
                                 is_leaving: letter.is_leaving,

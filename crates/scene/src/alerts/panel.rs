@@ -21,15 +21,15 @@ pub(crate) fn lamps_width(picture: f64) -> f64 {
     }
 }
 
-/// Draws the lamps from the top of `room`. `wires_of` returns the wires of a lamp, each as the points from the affected
-/// element to the left edge of `room`. A click on a lit lamp opens the cause of its alert.
-pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
-    let pitch = (room.h / lamps.len().max(1) as f64).min(MAX_PITCH);
-    let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
+/// Draws the lamps from the top of `bounds`. `wires_of` returns the wires of a lamp, each as the points from the
+/// affected element to the left edge of `bounds`. A click on a lit lamp opens the cause of its alert.
+pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], bounds: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
+    let pitch = (bounds.h / lamps.len().max(1) as f64).min(MAX_PITCH);
+    let (gutter, gap) = ((bounds.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
     let (mut wires, mut shapes) = (Vec::new(), Vec::new());
     for (index, lamp) in lamps.iter().enumerate() {
-        let y = room.y + pitch * index as f64;
-        let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
+        let y = bounds.y + pitch * index as f64;
+        let frame = Rect::new(bounds.x + gutter, y, bounds.w - gutter - 4.0, pitch - gap);
         let lit = lamp.alert.map(|_| severity_ink(lamp.severity()));
         shapes.extend(frame_with_lamp(frame, lit));
         shapes.extend(captions(lamp, frame).into_iter().map(Shape::Text));
@@ -46,7 +46,7 @@ pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of
     }
     sheet.layer("lamp-wires", wires);
     sheet.layer("lamps", shapes);
-    sheet.keep_clear(room);
+    sheet.keep_clear(bounds);
 }
 
 fn wire(points: &[Point], end: Point, ink: Ink) -> Vec<Shape> {

@@ -250,20 +250,20 @@ pub(super) fn describe_topic_partitions(
                 .with_partitions(partitions.collect())
         };
         let mut response = DescribeTopicPartitionsResponse::default();
-        let mut room = request.response_partition_limit.clamp(1, MAX_DESCRIBED) as usize;
+        let mut capacity = request.response_partition_limit.clamp(1, MAX_DESCRIBED) as usize;
         for name in names.into_iter().filter(|name| is_invalid || *name >= first) {
             let mut topic = topic(name);
             topic
                 .partitions
                 .retain(|own| name != first || own.partition_index >= start);
-            if let Some(next) = topic.partitions.get(room) {
+            if let Some(next) = topic.partitions.get(capacity) {
                 let cursor = Cursor::default().with_topic_name(text(name).into());
                 response.next_cursor = Some(cursor.with_partition_index(next.partition_index));
-                topic.partitions.truncate(room);
-                response.topics.extend((room > 0).then_some(topic));
+                topic.partitions.truncate(capacity);
+                response.topics.extend((capacity > 0).then_some(topic));
                 break;
             }
-            room -= topic.partitions.len();
+            capacity -= topic.partitions.len();
             response.topics.push(topic);
         }
         response

@@ -45,9 +45,9 @@ pub(super) fn unpack(codec: Codec, packed: &[u8], max_bytes: usize) -> Result<Co
 }
 
 fn read(decoder: impl Read, max_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
-    let room = max_bytes - plain.len();
-    match decoder.take(room as u64 + 1).read_to_end(plain) {
-        Ok(bytes) if bytes > room => Err(UnpackError::TooLarge),
+    let capacity = max_bytes - plain.len();
+    match decoder.take(capacity as u64 + 1).read_to_end(plain) {
+        Ok(bytes) if bytes > capacity => Err(UnpackError::TooLarge),
         Ok(_) => Ok(()),
         Err(_) => Err(UnpackError::Damaged),
     }

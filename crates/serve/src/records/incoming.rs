@@ -82,12 +82,12 @@ impl Unpacking {
             .ok_or_else(|| BatchRefusal::invalid("The compression type is unknown."))?;
         let sequence = sequence_of(&header)?;
         // A batch that fails to decompress may have used the whole budget, so it leaves none for later batches.
-        let room = std::mem::take(&mut self.bytes);
-        let plain = unpack(codec, packed, room).map_err(|error| match error {
+        let budget = std::mem::take(&mut self.bytes);
+        let plain = unpack(codec, packed, budget).map_err(|error| match error {
             UnpackError::Damaged => BatchRefusal::invalid(&format!("The records are no valid {}.", codec.name())),
             UnpackError::TooLarge => BatchRefusal::too_large(),
         })?;
-        self.bytes = room - plain.len();
+        self.bytes = budget - plain.len();
         Ok(ExternalBatch {
             payload: PayloadId(0),
             sequence,

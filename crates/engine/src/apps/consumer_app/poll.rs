@@ -135,7 +135,7 @@ impl ConsumerApp {
     /// Polls as many records as the workers have capacity for, and then commits what they have finished.
     fn poll_for_workers(&mut self, ctx: &mut AppCtx) {
         loop {
-            let most = self.max_poll_records().min(self.state.workers.room());
+            let most = self.max_poll_records().min(self.state.workers.free_capacity());
             let has_records = self.consumer.poll_records(most, &mut self.state.work, ctx);
             self.handle_events(ctx);
             if !has_records || self.dies_after(CallName::Poll, ctx) {

@@ -85,7 +85,7 @@ impl Workers {
     const MAX_RECORDS: u32 = 500;
 
     /// Returns how many more records the workers can accept.
-    pub(super) fn room(&self) -> u32 {
+    pub(super) fn free_capacity(&self) -> u32 {
         let unfinished = self.tasks.iter().filter(|task| task.state != TaskState::Finished);
         Self::MAX_RECORDS.saturating_sub(unfinished.count() as u32)
     }
@@ -185,7 +185,7 @@ impl ConsumerApp {
     pub fn parallelism(&self) -> u8 {
         let (tasks, workers) = (&self.state.workers.tasks, self.config.application.workers);
         let waiting = tasks.iter().filter(|task| task.state == TaskState::Waiting).count();
-        if waiting > 4 * usize::from(workers) || self.state.workers.room() == 0 {
+        if waiting > 4 * usize::from(workers) || self.state.workers.free_capacity() == 0 {
             (tasks.iter().filter(|task| task.has_worker()).count() as u8).max(1)
         } else {
             workers

@@ -124,7 +124,7 @@ impl Accumulator {
         }
         let mut builder = BatchBuilder::new(now, batch_size)
             .with_format(self.format)
-            .with_room_for(USUAL_RECORDS);
+            .with_capacity_for(USUAL_RECORDS);
         builder.try_add(record, now, dictionary);
         Some(self.open(partition, builder, held_bytes, now).0)
     }

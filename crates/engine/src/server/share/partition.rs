@@ -149,10 +149,10 @@ impl SharePartition {
     /// Whether records can be acquired: some are available again, or the limit on record locks is not reached
     /// (`canAcquireRecords`).
     pub(crate) fn can_acquire(&self) -> bool {
-        self.room() > 0 || self.next_fetch_offset() < self.end()
+        self.free_capacity() > 0 || self.next_fetch_offset() < self.end()
     }
 
-    fn room(&self) -> u64 {
+    fn free_capacity(&self) -> u64 {
         u64::from(self.config.max_record_locks).saturating_sub(self.records.len() as u64)
     }
 
@@ -290,7 +290,9 @@ impl SharePartition {
             self.records.push_back(record);
         }
         debug_assert_eq!(self.end(), first, "new records follow those in flight");
-        let taken = (end - first).min(self.room()).min((most - acquired.len()) as u64);
+        let taken = (end - first)
+            .min(self.free_capacity())
+            .min((most - acquired.len()) as u64);
         for offset in first..first + taken {
             self.records.push_back(record);
             self.lock(offset, member, now);

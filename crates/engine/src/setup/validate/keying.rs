@@ -10,15 +10,15 @@ use std::collections::BTreeSet;
 pub(super) fn keying(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     weights(workload)?;
-    room(&workload.key, subjects(workload, &workload.keys))
+    key_limit(&workload.key, subjects(workload, &workload.keys))
 }
 
 /// Does the same checks as [`keying`] for a command during the run.
 pub(super) fn live(command: &Command, setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let workload = &setup.topics[topic].workload;
     match command {
-        Command::Key(rule) => room(rule, subjects(workload, &workload.keys)),
-        Command::Keys(keys) => room(&workload.key, subjects(workload, keys)),
+        Command::Key(rule) => key_limit(rule, subjects(workload, &workload.keys)),
+        Command::Keys(keys) => key_limit(&workload.key, subjects(workload, keys)),
         _ => Ok(()),
     }
 }
@@ -48,7 +48,7 @@ fn subjects(workload: &Workload, keys: &[String]) -> usize {
     distinct.len()
 }
 
-fn room(rule: &KeyRule, subjects: usize) -> Result<(), SetupProblem> {
+fn key_limit(rule: &KeyRule, subjects: usize) -> Result<(), SetupProblem> {
     let (keys, most) = (rule.keys_of(subjects), KeyRule::MAX_KEYS);
     if keys <= most {
         return Ok(());

@@ -80,9 +80,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     if let Some((centre, radius)) = ring {
         let session = Session::of(broker, view, sheet.world);
         let mut shapes = session_ring(sheet, session, centre, radius);
-        let room = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);
+        let bounds = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);
         let ink = if session.is_heard { Ink::Ok } else { Ink::Bad };
-        shapes.extend(has_pulse.then(|| ink.stroke(1.8).path(pulse(broker, view.now_us, room))));
+        shapes.extend(has_pulse.then(|| ink.stroke(1.8).path(pulse(broker, view.now_us, bounds))));
         sheet.layer(format!("session-{}", broker.id.0), shapes);
         sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
     }
@@ -109,19 +109,19 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
 
 /// Draws a broker's recent heartbeats as on a heart monitor: a line that ends now, with a spike for each. The line of a
 /// silent broker is flat.
-fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
+fn pulse(broker: &BrokerView, now_us: Micros, bounds: Rect) -> PathData {
     const SPAN_US: f64 = 12_000_000.0;
     /// The corners of a spike, as (pixels to the right of the heartbeat, fraction of the height upwards).
     const SPIKE: [(f64, f64); 4] = [(-4.0, 0.0), (-1.5, 0.72), (1.5, -0.28), (4.0, 0.0)];
-    let base = room.y + room.h * 0.72;
-    let mut line = vec![(room.x, base)];
+    let base = bounds.y + bounds.h * 0.72;
+    let mut line = vec![(bounds.x, base)];
     for sent_us in broker.heartbeats_us.iter().rev() {
-        let x = room.right() - 4.0 - now_us.saturating_sub(*sent_us) as f64 / SPAN_US * (room.w - 8.0);
+        let x = bounds.right() - 4.0 - now_us.saturating_sub(*sent_us) as f64 / SPAN_US * (bounds.w - 8.0);
         if line.last().is_some_and(|(last, _)| *last <= x - 4.0) {
-            line.extend(SPIKE.map(|(right, up)| (x + right, base - up * room.h)));
+            line.extend(SPIKE.map(|(right, up)| (x + right, base - up * bounds.h)));
         }
     }
-    line.push((room.right(), base));
+    line.push((bounds.right(), base));
     PathData::lines(&line)
 }
 
@@ -165,8 +165,8 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
         };
         own.map(badge).collect::<Vec<_>>()
     };
-    let room = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
-    let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= room;
+    let max_width = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
+    let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= max_width;
     let mut x = column.right() - 0.05 * column.w;
     let place = |badge: Badge| {
         x -= badge.width() + 3.0;

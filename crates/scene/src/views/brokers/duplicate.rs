@@ -14,19 +14,19 @@ const TRAVEL_US: f64 = 1_100_000.0;
 const TILE_INSTANCE: u16 = u16::MAX;
 
 /// Draws the duplicate of `record` if the leader has just dropped one. `twin` is the bounds of the original's tile, and
-/// `room` the free height below it.
+/// `free_height` the free height below it.
 pub(super) fn draw(
     sheet: &mut Sheet,
     cluster: &Cluster,
     (partition, record): (u16, &RecordView),
     twin: Rect,
-    room: f64,
+    free_height: f64,
 ) {
     let Some(dropped) = sheet.run.projections().dropped_duplicate else {
         return;
     };
     let age_us = sheet.now.saturating_sub(dropped.at_us) as f64 / sheet.speed;
-    let (gap, height) = (0.22 * twin.h + 6.0, twin.h.min(0.62 * room));
+    let (gap, height) = (0.22 * twin.h + 6.0, twin.h.min(0.62 * free_height));
     if (dropped.partition, dropped.offset) != (partition, record.offset) || age_us > SHOWN_US || height < 16.0 {
         return;
     }

@@ -44,15 +44,15 @@ impl Parts {
         let is_close_up = details.chosen().is_some_and(|details| details.has(Detail::CloseUp));
         // Outside a lesson, the rows get space before the optional parts.
         let rows = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
-        let has_room = !details.is_free() || sheet.size.1 >= 200.0 + 45.0 * rows;
+        let has_space = !details.is_free() || sheet.size.1 >= 200.0 + 45.0 * rows;
         Self {
-            heartbeats: details.has(Detail::Heartbeats) && has_room,
+            heartbeats: details.has(Detail::Heartbeats) && has_space,
             buffer: details.has(Detail::Buffer) && !has_only_real_producers(sheet.world),
             lost: is_close_up && details.has(Detail::Lost),
             consumers: !is_close_up,
             hash: details.has(Detail::Hash)
                 && !is_close_up
-                && has_room
+                && has_space
                 && sheet.size.1 >= 300.0
                 && (!details.is_free() || sheet.size.0 >= 620.0),
             rolling,
@@ -93,9 +93,9 @@ pub(super) struct Grid {
 impl Grid {
     /// Lays out the grid in a viewport of the given width and height, with rows for as many partitions as stay
     /// readable.
-    pub(super) fn new(parts: Parts, brokers: usize, partitions: usize, (room, height): (f64, f64)) -> Self {
-        let lamps = if parts.lamps { lamps_width(room) } else { 0.0 };
-        let (width, count) = (room - lamps, brokers as f64);
+    pub(super) fn new(parts: Parts, brokers: usize, partitions: usize, (space, height): (f64, f64)) -> Self {
+        let lamps = if parts.lamps { lamps_width(space) } else { 0.0 };
+        let (width, count) = (space - lamps, brokers as f64);
         let is_wide = width >= 640.0;
         let (margin, names, gutter, gap) = match is_wide {
             true => (18.0, 30.0, 12.0, if brokers > 5 { 6.0 } else { 14.0 }),
@@ -143,7 +143,7 @@ impl Grid {
         let below_heads = (height * 0.025).clamp(5.0, 16.0).floor();
         let hash = if parts.hash { HASH } else { 0.0 };
         let fixed = hash + track + above + header + below_heads + if is_wide { 10.0 } else { 4.0 };
-        let fitting = |room: f64| ((room / PITCH.0) as usize).clamp(1, MAX_ROWS);
+        let fitting = |space: f64| ((space / PITCH.0) as usize).clamp(1, MAX_ROWS);
         let has_summary = partitions > fitting(height - fixed);
         let fixed = fixed + if has_summary { SUMMARY } else { 0.0 };
         let rows = partitions.min(fitting(height - fixed));

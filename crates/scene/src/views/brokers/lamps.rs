@@ -9,9 +9,9 @@ use partitura_engine::sim::Metric;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers: &[Reader]) {
     let grid = &cluster.grid;
-    let Some(room) = grid.lamps else { return };
-    let level = |from: Point| vec![from, Point::new(room.x, from.y)];
-    draw_lamps(sheet, lamps, room, |lamp| {
+    let Some(bounds) = grid.lamps else { return };
+    let level = |from: Point| vec![from, Point::new(bounds.x, from.y)];
+    draw_lamps(sheet, lamps, bounds, |lamp| {
         let of_row = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
             let share = (1.0 + f64::from(lamp.metric as u8 % 4)) / 5.0;
@@ -29,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
         let over_the_top = |column: usize| {
             let rect = grid.columns[column];
             let (x, y) = (rect.right() - rect.w * 0.15, rect.y - 9.0);
-            vec![Point::new(x, rect.y), Point::new(x, y), Point::new(room.x, y)]
+            vec![Point::new(x, rect.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
         let (partitions, columns) = (lamp.partitions.iter(), lamp.brokers.iter());
         match lamp.metric {

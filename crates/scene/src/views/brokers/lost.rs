@@ -26,14 +26,14 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         }
         // The lost records fall in from the direction of their replica.
         let away = 1.0 - sheet.arrival(&id);
-        let room = Rect::new(
+        let bounds = Rect::new(
             rect.x - 70.0 * away,
             rect.y + size + 10.0 - 50.0 * away,
             rect.w,
             rect.h - size - 10.0,
         );
         let count = row.lost.min(MAX_TILES);
-        let stack = Stack::fitting(room.inset(4.0), count, 40.0);
+        let stack = Stack::fitting(bounds.inset(4.0), count, 40.0);
         let mut shapes = symbols::lane(rect, Some(Ink::Bad));
         if stack.place(0).w >= 10.0 {
             let tile =

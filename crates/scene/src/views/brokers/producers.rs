@@ -55,9 +55,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         .into_iter()
         .flatten()
         .find(|label| label.width() <= rect.w + 2.0);
-    let room = grid.header - if label.is_some() { 1.2 * size } else { 0.0 };
-    let centre = Point::new(rect.centre().x, rect.y + 2.0 + room / 2.0);
-    shapes.extend(symbols::producer(centre, (0.36 * room).min(0.3 * rect.w), Ink::Soft));
+    let space = grid.header - if label.is_some() { 1.2 * size } else { 0.0 };
+    let centre = Point::new(rect.centre().x, rect.y + 2.0 + space / 2.0);
+    shapes.extend(symbols::producer(centre, (0.36 * space).min(0.3 * rect.w), Ink::Soft));
     shapes.extend(label.map(|label| ink.text(label)));
     sheet.layer("producers", shapes);
     for row in cluster.rows.iter().filter(|_| grid.parts.buffer) {
@@ -87,8 +87,8 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     ];
     let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), 4.0);
     let head = if rect.h >= 56.0 { 17.0 } else { 0.0 };
-    let room = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(3.0);
-    let stack = Stack::with_side(room, (room.w / 10.0).max(6.0));
+    let space = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(3.0);
+    let stack = Stack::with_side(space, (space.w / 10.0).max(6.0));
     let each = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
     let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
@@ -174,17 +174,17 @@ pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
             _ => None,
         })
     });
-    let (lines, room) = (computation::lines(sheet.world, cluster.view, about), cluster.grid.above);
-    let label = |text: String| text_at(room.x, HASH / 2.0, 11.0, text).mono();
+    let (lines, space) = (computation::lines(sheet.world, cluster.view, about), cluster.grid.above);
+    let label = |text: String| text_at(space.x, HASH / 2.0, 11.0, text).mono();
     if let [first, .., last] = &lines[..] {
         let label = label(lines.join("  ")).or(
-            label(format!("{first}  {last}")).or(label(last.clone()), room.w),
-            room.w,
+            label(format!("{first}  {last}")).or(label(last.clone()), space.w),
+            space.w,
         );
         let click = Click::inside(Target::Computation, ViewId::Keys.into());
         sheet.thing(
             "computation".to_owned(),
-            Rect::new(room.x, 0.0, room.w, HASH),
+            Rect::new(space.x, 0.0, space.w, HASH),
             lines.join(" "),
             click,
         );

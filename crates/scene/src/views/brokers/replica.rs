@@ -66,7 +66,7 @@ impl Face {
     }
 
     /// Returns the layout with up to a third fewer tiles, so that the digits of `offset` fit on a tile.
-    fn with_room_for(self, offset: u64) -> Self {
+    fn with_space_for(self, offset: u64) -> Self {
         let (width, fewest) = (Tile::width_for(&offset.to_string()), self.count - self.count / 3);
         let mut faces = (fewest..=self.count).rev().map(|count| Self { count, ..self });
         faces
@@ -124,7 +124,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             };
             let (broker, face) = (
                 &view.brokers[column],
-                Face::new(cluster.grid.cell(row.place, column)).with_room_for(longest),
+                Face::new(cluster.grid.cell(row.place, column)).with_space_for(longest),
             );
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.

@@ -183,7 +183,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         let middle = Point::new(centre.x, centre.y + side * (opening + post) / 2.0);
         sheet.front.push(paint.rect(around(middle, 14.0, post), 3.0));
     }
-    let (away, room) = (
+    let (away, label_width) = (
         widest / 2.0 + 10.0 + 0.7 * sheet.font,
         2.0 * (columns.broker.0 - columns.gate) - 8.0,
     );
@@ -191,12 +191,12 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         0 => "no quota".to_owned(),
         quota => format!("quota {}", per_second(quota)),
     };
-    title(sheet, Point::new(centre.x, centre.y - away), room, gate.id);
+    title(sheet, Point::new(centre.x, centre.y - away), label_width, gate.id);
     text(
         sheet,
         Ink::Soft,
         Point::new(centre.x, centre.y + away),
-        room,
+        label_width,
         limit.clone(),
     );
     let limit = match gate.quota {

@@ -193,8 +193,8 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
     text(sheet, Ink::Soft, centre, place.w, purpose(sheet, node));
     text(sheet, ink, Point::new(centre.x, centre.y + line), place.w, status);
 
-    let room = sheet.drawing.size.0 - lane.rect.right();
-    let size = (0.13 * room).min(0.16 * lane.rect.h);
+    let space = sheet.drawing.size.0 - lane.rect.right();
+    let size = (0.13 * space).min(0.16 * lane.rect.h);
     let (x, y) = (lane.rect.right() + 10.0 + size, lane.key_y());
     let pen = if has_id {
         Ink::Focus.stroke(4.0)
@@ -202,14 +202,14 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
         Ink::Edge.stroke(1.5).dashed()
     };
     sheet.front.extend(symbols::door_key(Point::new(x, y), size, pen));
-    let below = Point::new(lane.rect.right() + room / 2.0, y + size + line);
-    title(sheet, below, room, id.to_string());
+    let below = Point::new(lane.rect.right() + space / 2.0, y + size + line);
+    title(sheet, below, space, id.to_string());
     let epoch = producer
         .producer_epoch()
         .filter(|_| has_started)
         .map(|(_, epoch)| format!("epoch {epoch}"));
     if let Some(epoch) = epoch {
-        text(sheet, Ink::Soft, Point::new(below.x, below.y + line), room, epoch);
+        text(sheet, Ink::Soft, Point::new(below.x, below.y + line), space, epoch);
     }
     sheet.say(format!(
         "{} with the transactional id {id}: {status}.",

@@ -97,16 +97,16 @@ fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<
 }
 
 /// Returns the header of a broker's card: the session ring, the name and the state.
-fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, room: Rect) -> Vec<Shape> {
-    let radius = (room.h * 0.38).min(room.w * 0.13);
-    let centre = Point::new(room.x + radius * 1.2, room.centre().y);
+fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, bounds: Rect) -> Vec<Shape> {
+    let radius = (bounds.h * 0.38).min(bounds.w * 0.13);
+    let centre = Point::new(bounds.x + radius * 1.2, bounds.centre().y);
     let mut shapes = symbols::session(centre, 1.15 * radius, session.left, session.state, None);
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
-    let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
-    let has_room = room.h >= 22.0 && room.right() - start >= 4.0 * size;
-    let state = status.notice().filter(|_| has_room);
+    let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(bounds.h * 0.45).max(10.0));
+    let has_space = bounds.h >= 22.0 && bounds.right() - start >= 4.0 * size;
+    let state = status.notice().filter(|_| has_space);
     let line = |down: f64, text: String| text_at(start, centre.y + down * size, size, text);
-    let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, room.right() - start);
+    let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, bounds.right() - start);
     let name = line(up, format!("Broker {id}")).strong();
     shapes.push(Ink::Text.text(name.or(line(up, format!("B{id}")).strong(), width)));
     let state = state.map(|word| line(0.55, status.broker_text(broker)).or(line(0.55, word), width));

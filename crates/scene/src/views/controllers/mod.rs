@@ -29,8 +29,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     records::draw(sheet, &view, partition, &places);
     brokers::draw(sheet, &view, partition, &places, &mut log);
     log.draw_flights(sheet);
-    if let Some(room) = places.past {
-        zookeeper::draw(sheet, room);
+    if let Some(bounds) = places.past {
+        zookeeper::draw(sheet, bounds);
     }
 }
 

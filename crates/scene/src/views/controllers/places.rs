@@ -30,7 +30,7 @@ impl Places {
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, has_past: bool) -> Self {
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let all = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
-        let (room, past) = match (has_past, sheet.is_narrow()) {
+        let (bounds, past) = match (has_past, sheet.is_narrow()) {
             (false, _) => (all, None),
             (true, false) => {
                 let (width, rest) = (all.w * 0.25, all.w * 0.75 - margin);
@@ -47,36 +47,46 @@ impl Places {
                 )
             }
         };
-        let room = Rect {
-            w: sheet.ease(0, "width", room.w),
-            ..room
+        let bounds = Rect {
+            w: sheet.ease(0, "width", bounds.w),
+            ..bounds
         };
-        let gap = (room.w * 0.022).clamp(4.0, 22.0);
+        let gap = (bounds.w * 0.022).clamp(4.0, 22.0);
         let quorum = Rect {
-            h: room.h * 0.37,
-            ..room
+            h: bounds.h * 0.37,
+            ..bounds
         };
-        let seats = Rect::new(room.x + gap, room.y + room.h * 0.1, room.w - 2.0 * gap, room.h * 0.245);
+        let seats = Rect::new(
+            bounds.x + gap,
+            bounds.y + bounds.h * 0.1,
+            bounds.w - 2.0 * gap,
+            bounds.h * 0.245,
+        );
         let controllers = row(seats, view.controllers.len(), gap, 320.0);
-        let (client, top) = ((room.w * 0.13).clamp(46.0, 130.0), room.y + room.h * 0.49);
-        let middle = Rect::new(room.x + client + gap, top, room.w - 2.0 * (client + gap), room.h * 0.39);
+        let (client, top) = ((bounds.w * 0.13).clamp(46.0, 130.0), bounds.y + bounds.h * 0.49);
+        let middle = Rect::new(
+            bounds.x + client + gap,
+            top,
+            bounds.w - 2.0 * (client + gap),
+            bounds.h * 0.39,
+        );
         let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
         sort_by_key(&mut ids, |id| {
             (partition.leader != Some(*id), !partition.replicas.contains(id))
         });
         ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
         sort(&mut ids);
-        let (cards, client_top) = (row(middle, ids.len(), gap, 260.0), top + room.h * 0.08);
-        let client_at = |x: f64| Rect::new(x, client_top, client, room.bottom() - client_top);
-        let narrowest = controllers.iter().map(|card| card.w).fold(room.w, f64::min);
+        let (cards, client_top) = (row(middle, ids.len(), gap, 260.0), top + bounds.h * 0.08);
+        let client_at = |x: f64| Rect::new(x, client_top, client, bounds.bottom() - client_top);
+        let narrowest = controllers.iter().map(|card| card.w).fold(bounds.w, f64::min);
         Self {
             quorum,
             slots: ((narrowest / 30.0) as usize).clamp(3, 6),
             controllers,
             brokers: ids.into_iter().zip(cards).collect(),
-            producer: client_at(room.x),
-            consumer: client_at(room.right() - client),
-            way: room.bottom() - room.h * 0.04,
+            producer: client_at(bounds.x),
+            consumer: client_at(bounds.right() - client),
+            way: bounds.bottom() - bounds.h * 0.04,
             past,
         }
     }
@@ -92,11 +102,11 @@ impl Places {
     }
 }
 
-/// Returns a row of `count` cards of equal width, centred in `room`.
-fn row(room: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
-    let pitch = ((room.w + gap) / count.max(1) as f64).min(widest + gap);
-    let left = room.centre().x - (pitch * count as f64 - gap) / 2.0;
-    let card = |index: usize| Rect::new(left + pitch * index as f64, room.y, pitch - gap, room.h);
+/// Returns a row of `count` cards of equal width, centred in `bounds`.
+fn row(bounds: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
+    let pitch = ((bounds.w + gap) / count.max(1) as f64).min(widest + gap);
+    let left = bounds.centre().x - (pitch * count as f64 - gap) / 2.0;
+    let card = |index: usize| Rect::new(left + pitch * index as f64, bounds.y, pitch - gap, bounds.h);
     (0..count).map(card).collect()
 }
 

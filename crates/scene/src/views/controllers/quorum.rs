@@ -118,9 +118,9 @@ fn ballot(centre: Point, size: f64) -> [Shape; 2] {
 }
 
 fn crown_place(card: Rect) -> (Point, f64) {
-    let room = strip(card, 0.06, 0.46);
-    let width = (room.h * 1.05).min(room.w * 0.24);
-    (Point::new(room.x + width / 2.0, room.centre().y), width)
+    let bounds = strip(card, 0.06, 0.46);
+    let width = (bounds.h * 1.05).min(bounds.w * 0.24);
+    (Point::new(bounds.x + width / 2.0, bounds.centre().y), width)
 }
 
 fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect: Rect) -> Vec<Shape> {

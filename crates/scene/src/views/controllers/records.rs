@@ -93,14 +93,14 @@ fn client(
 
 /// Draws the producers' box. `waiting` is the number of blocked records, or `None` if writes are not blocked.
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
-    let (mut shapes, (centre, radius), room) =
+    let (mut shapes, (centre, radius), bounds) =
         client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
     shapes.extend(symbols::producer(centre, radius, Ink::Soft));
     if let Some(waiting) = waiting {
-        let stack = Stack::with_side(room, 12.0);
+        let stack = Stack::with_side(bounds, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
         let pile = stack.squares((waiting * stack.capacity()).div_ceil(full));
-        let line = |text: String| text_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
+        let line = |text: String| text_at(rect.centre().x, bounds.y - 9.0, 11.0, text).strong().middle();
         let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
     }
@@ -121,12 +121,12 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
 
 /// Draws the consumers' box with the records processed in the last second.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
-    let (mut shapes, (centre, radius), room) = client(sheet, rect, ["Consumer", "Cons."], None);
+    let (mut shapes, (centre, radius), bounds) = client(sheet, rect, ["Consumer", "Cons."], None);
     let processed = sheet.run.projections().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
     shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));
-    let stack = Stack::with_side(room, 12.0);
+    let stack = Stack::with_side(bounds, 12.0);
     let places = recent.iter().zip(0..stack.capacity());
     let tiles: Vec<Tile> = places
         .map(|(sample, place)| sheet.tile(sample.id, 0, stack.place(place)))

@@ -9,11 +9,11 @@ use std::f64::consts::PI;
 const DESCRIPTION: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \
                      metadata as a tree, and a session for each broker. One of the brokers is the controller.";
 
-pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
-    let is_upright = room.h > room.w;
+pub(super) fn draw(sheet: &mut Sheet, bounds: Rect) {
+    let is_upright = bounds.h > bounds.w;
     let (size, pad) = (sheet.font - 1.0, if is_upright { 10.0 } else { 5.0 });
-    let line = |down: f64, text: &str| text_at(room.centre().x, room.y + down * size, size, text).middle();
-    let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(room, 14.0)];
+    let line = |down: f64, text: &str| text_at(bounds.centre().x, bounds.y + down * size, size, text).middle();
+    let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(bounds, 14.0)];
     let head = if is_upright {
         shapes.push(Ink::Soft.text(line(1.2, "Before Kafka 4.0").strong()));
         shapes.push(Ink::Faint.text(line(2.4, "not played")));
@@ -22,7 +22,12 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
         shapes.push(Ink::Soft.text(line(0.9, "Before Kafka 4.0, not played").strong()));
         1.7 * size
     };
-    let inner = Rect::new(room.x + pad, room.y + head, room.w - 2.0 * pad, room.h - head - pad);
+    let inner = Rect::new(
+        bounds.x + pad,
+        bounds.y + head,
+        bounds.w - 2.0 * pad,
+        bounds.h - head - pad,
+    );
     let [keeper, kafka] = if is_upright {
         [(0.0, 0.5), (0.7, 0.3)]
             .map(|(from, part)| Rect::new(inner.x, inner.y + inner.h * from, inner.w, inner.h * part))
@@ -35,13 +40,13 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
     let (frame, below) = system(kafka, "Kafka", size);
     shapes.extend(frame.into_iter().chain(brokers(below)));
     sheet.layer("zookeeper", shapes);
-    sheet.part("zookeeper", room, DESCRIPTION.to_owned(), Click::NOTHING);
+    sheet.part("zookeeper", bounds, DESCRIPTION.to_owned(), Click::NOTHING);
 }
 
 /// Returns the shapes of a named frame, and the space inside it below the name.
 fn system(rect: Rect, name: &str, size: f64) -> ([Shape; 2], Rect) {
     let label = text_at(rect.centre().x, rect.y + size, size, name).strong().middle();
-    let room = Rect::new(
+    let bounds = Rect::new(
         rect.x + 5.0,
         rect.y + 1.8 * size,
         rect.w - 10.0,
@@ -52,20 +57,22 @@ fn system(rect: Rect, name: &str, size: f64) -> ([Shape; 2], Rect) {
             Ink::Cell.fill().edged(Ink::Edge, 1.5).rect(rect, 8.0),
             Ink::Soft.text(label),
         ],
-        room,
+        bounds,
     )
 }
 
-fn thirds(room: Rect) -> [Point; 3] {
-    [1.0, 3.0, 5.0].map(|sixths| Point::new(room.x + room.w * sixths / 6.0, room.centre().y))
+fn thirds(bounds: Rect) -> [Point; 3] {
+    [1.0, 3.0, 5.0].map(|sixths| Point::new(bounds.x + bounds.w * sixths / 6.0, bounds.centre().y))
 }
 
 /// Returns the shapes of three ZooKeeper servers and their tree of znodes.
-fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
+fn ensemble(bounds: Rect, is_upright: bool) -> Vec<Shape> {
     let [servers, nodes] = if is_upright {
-        [(0.0, 0.4), (0.48, 0.5)].map(|(from, part)| Rect::new(room.x, room.y + room.h * from, room.w, room.h * part))
+        [(0.0, 0.4), (0.48, 0.5)]
+            .map(|(from, part)| Rect::new(bounds.x, bounds.y + bounds.h * from, bounds.w, bounds.h * part))
     } else {
-        [(0.0, 0.55), (0.6, 0.4)].map(|(from, part)| Rect::new(room.x + room.w * from, room.y, room.w * part, room.h))
+        [(0.0, 0.55), (0.6, 0.4)]
+            .map(|(from, part)| Rect::new(bounds.x + bounds.w * from, bounds.y, bounds.w * part, bounds.h))
     };
     let radius = (servers.h / 2.0).min(servers.w / 7.0);
     let hexagon = |centre: Point| {
@@ -79,7 +86,7 @@ fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
     thirds(servers).map(hexagon).into_iter().chain(tree(nodes)).collect()
 }
 
-fn tree(room: Rect) -> Vec<Shape> {
+fn tree(bounds: Rect) -> Vec<Shape> {
     /// The x and y of each node as fractions of the bounds, and the index of its parent.
     const NODES: [(f64, f64, usize); 8] = [
         (0.5, 0.1, 0),
@@ -91,12 +98,12 @@ fn tree(room: Rect) -> Vec<Shape> {
         (0.64, 0.9, 2),
         (0.82, 0.9, 2),
     ];
-    let places = NODES.map(|(x, y, _)| Point::new(room.x + room.w * x, room.y + room.h * y));
+    let places = NODES.map(|(x, y, _)| Point::new(bounds.x + bounds.w * x, bounds.y + bounds.h * y));
     let mut branches = PathData::default();
     for (place, (.., parent)) in places.iter().zip(NODES) {
         branches.add_lines(&[(place.x, place.y), (places[parent].x, places[parent].y)]);
     }
-    let nodes = places.map(|place| Ink::Soft.fill().circle(place, (room.h * 0.08).clamp(2.0, 5.0)));
+    let nodes = places.map(|place| Ink::Soft.fill().circle(place, (bounds.h * 0.08).clamp(2.0, 5.0)));
     [Ink::Edge.stroke(1.5).path(branches)]
         .into_iter()
         .chain(nodes)
@@ -104,9 +111,9 @@ fn tree(room: Rect) -> Vec<Shape> {
 }
 
 /// Returns the shapes of three brokers, of which the first is the controller.
-fn brokers(room: Rect) -> Vec<Shape> {
-    let (centres, width) = (thirds(room), room.w * 0.27);
-    let height = room.h.min(width * 1.2);
+fn brokers(bounds: Rect) -> Vec<Shape> {
+    let (centres, width) = (thirds(bounds), bounds.w * 0.27);
+    let height = bounds.h.min(width * 1.2);
     let boxes = centres.map(|centre| {
         Ink::Paper
             .fill()

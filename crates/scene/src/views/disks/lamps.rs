@@ -8,7 +8,7 @@ use partitura_engine::sim::Metric;
 
 /// Draws the lamps, wired to the machines concerned. A disk alert's wire starts at the disk's threshold line. Other
 /// wires, such as for a missing replica, start on top of the machine.
-pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], room: Rect) {
+pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], bounds: Rect) {
     let shown = lamps
         .iter()
         .rev()
@@ -20,14 +20,14 @@ pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], room
                 machine.level.as_ref().and_then(|level| level.limit),
             );
             if let Some(y) = limit.filter(|_| lamp.metric == Metric::Disk) {
-                return vec![Point::new(machine.places.disk.right(), y), Point::new(room.x, y)];
+                return vec![Point::new(machine.places.disk.right(), y), Point::new(bounds.x, y)];
             }
             let step = 4.0 * f64::from(lamp.metric as u8);
             let (x, y) = (frame.right() - 12.0 - 2.0 * step, frame.y - 6.0 - step);
-            vec![Point::new(x, frame.y), Point::new(x, y), Point::new(room.x, y)]
+            vec![Point::new(x, frame.y), Point::new(x, y), Point::new(bounds.x, y)]
         };
         let meant = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));
         meant.map(wire).collect()
     };
-    draw_lamps(sheet, &Vec::from_iter(shown.cloned()), room, wires_of);
+    draw_lamps(sheet, &Vec::from_iter(shown.cloned()), bounds, wires_of);
 }

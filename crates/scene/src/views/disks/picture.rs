@@ -51,7 +51,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
     scene
         .lamps
         .iter()
-        .for_each(|(all, room)| lamps::draw(sheet, all, &scene.machines, *room));
+        .for_each(|(all, bounds)| lamps::draw(sheet, all, &scene.machines, *bounds));
     let legend = text_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
     sheet.front.push(Ink::Faint.text(legend.fit(scene.size.0)));
     sheet.symptom_badge(
@@ -218,9 +218,9 @@ fn head(machine: &Machine) -> Vec<Shape> {
         .notice()
         .or(used)
         .map(|text| text_at(right, at.y, 11.0, text).end().fit(right - at.x - 28.0));
-    let room = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
+    let space = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
     let name = text_at(at.x + 8.0, at.y, 13.0, &machine.name).strong();
-    shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), room)));
+    shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), space)));
     shapes.extend(notice.map(|notice| ink.text(notice)));
     shapes
 }

@@ -108,8 +108,8 @@ impl DisksScene {
         for row in partitions {
             scene.connect(row.index, above);
         }
-        let room = Rect::new(width - side, top, side, height - top - LINE);
-        scene.lamps = (side > 0.0).then_some((lamps, room));
+        let bounds = Rect::new(width - side, top, side, height - top - LINE);
+        scene.lamps = (side > 0.0).then_some((lamps, bounds));
         scene
     }
 

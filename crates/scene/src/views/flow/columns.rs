@@ -86,8 +86,8 @@ impl Columns {
         let source = pad + keys_width;
         let tail = (width - pad - rail - tail_width, width - pad - rail);
         let card = (tail.0 - card_width, tail.0);
-        let room = card.0 - link - source;
-        let fan = room * if extras.keys { 0.41 } else { 0.17 };
+        let space = card.0 - link - source;
+        let fan = space * if extras.keys { 0.41 } else { 0.17 };
         let gate_width = if is_narrow { 12.0 } else { 22.0 };
         let gate = source + 0.29 * fan;
 
@@ -118,9 +118,9 @@ impl Columns {
         }
     }
 
-    fn max_rows(room: f64, wanted: usize, pitch: f64) -> usize {
-        let fits_pressed = wanted <= Self::PRESSED.0 && wanted as f64 * Self::PRESSED.1 <= room;
-        ((room / pitch) as usize)
+    fn max_rows(space: f64, wanted: usize, pitch: f64) -> usize {
+        let fits_pressed = wanted <= Self::PRESSED.0 && wanted as f64 * Self::PRESSED.1 <= space;
+        ((space / pitch) as usize)
             .clamp(3, 16)
             .max(if fits_pressed { wanted } else { 0 })
     }
@@ -129,16 +129,16 @@ impl Columns {
 /// Returns the y centres of rows with the given minimum heights, spread evenly between `top` and `bottom`. If they do
 /// not fit, all rows shrink.
 pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
-    let room = bottom - top;
+    let space = bottom - top;
     let (mut low, mut high) = (0.0, max_pitch);
     for _ in 0..24 {
         let pitch = (low + high) / 2.0;
         let needed: f64 = least.iter().map(|least| least.max(pitch)).sum();
-        *(if needed > room { &mut high } else { &mut low }) = pitch;
+        *(if needed > space { &mut high } else { &mut low }) = pitch;
     }
     let needed: f64 = least.iter().map(|least| least.max(low)).sum();
-    let scale = (room / needed).min(1.0);
-    let mut y = top + (room - needed * scale) / 2.0;
+    let scale = (space / needed).min(1.0);
+    let mut y = top + (space - needed * scale) / 2.0;
     let centre = |least: &f64| {
         let height = least.max(low) * scale;
         y += height;

@@ -38,11 +38,11 @@ impl Layout {
         } + 16.0;
         let least = top + f64::from(MIN_PARTITIONS) * BAND.0 + 4.0;
         sheet.grow_to(least);
-        let room = sheet.size.1.max(least) - top - 4.0;
-        let most = ((room / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
+        let space = sheet.size.1.max(least) - top - 4.0;
+        let most = ((space / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
         let tasks = topology.task_count().clamp(1, most);
-        let height = room.min(f64::from(tasks.max(2)) * BAND.1);
-        let body = Rect::new(5.0, top + (room - height) / 2.0, sheet.size.0 - 10.0, height);
+        let height = space.min(f64::from(tasks.max(2)) * BAND.1);
+        let body = Rect::new(5.0, top + (space - height) / 2.0, sheet.size.0 - 10.0, height);
 
         // The relative widths of a producer's fan-out, a topic, a repartition, a link and the tasks.
         let [fan, lane, cross, link, card] = if sheet.is_narrow() {

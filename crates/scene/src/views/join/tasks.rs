@@ -56,13 +56,13 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
 
         let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
         let side = (0.03 * rect.w).min(12.0);
-        let room = Rect::new(rect.x + side, rect.y + top, rect.w - 2.0 * side, rect.h - top - 2.0);
+        let bounds = Rect::new(rect.x + side, rect.y + top, rect.w - 2.0 * side, rect.h - top - 2.0);
         sort_by_key(&mut own, |((kind, key), line)| {
             (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss)
         });
-        own.truncate(((room.h / LINE.0) as usize).clamp(1, 8));
+        own.truncate(((bounds.h / LINE.0) as usize).clamp(1, 8));
         sort_by_key(&mut own, |(id, _)| *id);
-        let height = (room.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
+        let height = (bounds.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
         let gap = (0.2 * height).max(3.0);
         let placed = own
             .into_iter()
@@ -71,7 +71,12 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
                 kind,
                 key,
                 line,
-                rect: Rect::new(room.x, room.y + place as f64 * height + gap / 2.0, room.w, height - gap),
+                rect: Rect::new(
+                    bounds.x,
+                    bounds.y + place as f64 * height + gap / 2.0,
+                    bounds.w,
+                    height - gap,
+                ),
             });
         Some(Task {
             index,

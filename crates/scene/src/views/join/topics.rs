@@ -111,8 +111,8 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     if drawn < all {
         count = format!("{drawn} of {all} shown");
     }
-    let room = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
-    shapes.extend(heading(sheet, scene, (frame.centre().x, room), name, &count));
+    let max_width = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
+    shapes.extend(heading(sheet, scene, (frame.centre().x, max_width), name, &count));
     sheet.layer(format!("topic-{role:?}"), shapes);
     sheet.layer(format!("records-{role:?}"), draw_tiles(tiles.iter()));
     let kind = if role == TopicRole::Table { "table" } else { "stream" };

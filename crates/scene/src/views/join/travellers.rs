@@ -16,18 +16,18 @@ use std::collections::BTreeMap;
 const MAX: usize = 40;
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
-    let (bars, mut room) = (Bars::new(scene.topology.app, tasks), MAX);
+    let (bars, mut remaining) = (Bars::new(scene.topology.app, tasks), MAX);
     for journey in &scene.journeys.all {
         let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
             continue;
         };
         let mut lines = tasks.iter().flat_map(|task| &task.lines);
         let rests = lines.any(|placed| placed.line.record.is_some_and(|own| std::ptr::eq(own, journey)));
-        let travels = !scene.journeys.is_at_rest(journey) && room > 0;
+        let travels = !scene.journeys.is_at_rest(journey) && remaining > 0;
         if !(rests || travels || is_named(sheet, journey)) {
             continue;
         }
-        room -= usize::from(travels);
+        remaining -= usize::from(travels);
         let [start, end] = [from, to].map(|stop| place_at(sheet, scene, (tasks, bars), journey, stop));
         let Some(end) = end else { continue };
         let (rect, origin) = match start.zip(scene.layout.course(from, to)) {

@@ -139,13 +139,13 @@ impl<'r> Lane<'r> {
         } else {
             2.7 * sheet.font
         };
-        let room = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
+        let strip_bounds = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
         let mut stands = run.projections().retries.stands().iter();
         Some(Self {
             index,
             rect,
             log,
-            strip: LogStrip::new(sheet, row, index, room, log.start()..log.end(), position),
+            strip: LogStrip::new(sheet, row, index, strip_bounds, log.start()..log.end(), position),
             position,
             blocking: stands.rfind(|one| (one.partition, one.offset) == (id, position)),
             entry: Course::Level(row.source, Point::new(rect.x, y)),

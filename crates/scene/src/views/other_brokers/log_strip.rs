@@ -27,7 +27,7 @@ pub(super) enum StoredState {
 
 /// The layout of one log's records in a single line.
 pub(super) struct LogStrip {
-    room: Rect,
+    bounds: Rect,
     offsets: Range<u64>,
     /// The offset before which records are drawn thin. It is fractional while it is animated.
     base: f64,
@@ -36,14 +36,21 @@ pub(super) struct LogStrip {
 }
 
 impl LogStrip {
-    /// Lays out a log in `room`, which is as high as a tile. `position` is the first unprocessed offset, and `lane`
+    /// Lays out a log in `bounds`, which is as high as a tile. `position` is the first unprocessed offset, and `lane`
     /// distinguishes the logs of a row.
-    pub(super) fn new(sheet: &mut Sheet, row: &Row, lane: u16, room: Rect, offsets: Range<u64>, position: u64) -> Self {
+    pub(super) fn new(
+        sheet: &mut Sheet,
+        row: &Row,
+        lane: u16,
+        bounds: Rect,
+        offsets: Range<u64>,
+        position: u64,
+    ) -> Self {
         /// Scales offsets up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
         let (full, start, end) = (row.pitch(), offsets.start as f64, offsets.end as f64);
-        let page = ((0.42 * room.w / full) as u64).max(1);
-        let fits = (end - start) * full <= room.w;
+        let page = ((0.42 * bounds.w / full) as u64).max(1);
+        let fits = (end - start) * full <= bounds.w;
         let base = if fits {
             0
         } else {
@@ -52,10 +59,10 @@ impl LogStrip {
         let part = u32::from(row.number) << 16 | u32::from(lane);
         let base = sheet.ease(part, "base", SCALE * base.max(offsets.start) as f64) / SCALE;
         let base = base.min(end).max(start);
-        let old_width = (0.4 * full * (base - start)).min(OLD_SHARE * room.w);
-        let pitch = full.min((room.w - old_width) / (end - base).max(1.0));
+        let old_width = (0.4 * full * (base - start)).min(OLD_SHARE * bounds.w);
+        let pitch = full.min((bounds.w - old_width) / (end - base).max(1.0));
         Self {
-            room,
+            bounds,
             offsets,
             base,
             old_width,
@@ -71,7 +78,7 @@ impl LogStrip {
         } else {
             self.old_width + self.pitch * (offset - self.base)
         };
-        self.room.x + x.min(self.room.w)
+        self.bounds.x + x.min(self.bounds.w)
     }
 
     /// Returns the bounds of the records at `offsets`, with a gap on both sides.
@@ -80,9 +87,9 @@ impl LogStrip {
         let gap = (0.12 * (right - left)).clamp(0.8, 4.0);
         Rect::new(
             left + gap / 2.0,
-            self.room.y,
+            self.bounds.y,
             (right - left - gap).max(0.5),
-            self.room.h,
+            self.bounds.h,
         )
     }
 

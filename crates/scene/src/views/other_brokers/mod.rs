@@ -56,15 +56,20 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     }
     let mut sides = chosen_sides(sheet);
     let is_migrated = |side: &OtherSide| side.product == System::RabbitMq && world.migration().is_some();
-    let room = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
+    let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
     match sides.iter().position(is_migrated).map(|place| sides.remove(place)) {
-        None => draw_rows(sheet, room, true, &sides),
+        None => draw_rows(sheet, bounds, true, &sides),
         Some(queue) => {
-            let height = (room.h / (1 + sides.len()) as f64).max(MIN_MIGRATION);
+            let height = (bounds.h / (1 + sides.len()) as f64).max(MIN_MIGRATION);
             sheet.grow_to(height + 2.0 * GAP);
-            migration::draw(sheet, Rect { h: height, ..room }, &queue);
+            migration::draw(sheet, Rect { h: height, ..bounds }, &queue);
             if !sides.is_empty() {
-                let rest = Rect::new(room.x, room.y + height + GAP, room.w, (room.h - height - GAP).max(0.0));
+                let rest = Rect::new(
+                    bounds.x,
+                    bounds.y + height + GAP,
+                    bounds.w,
+                    (bounds.h - height - GAP).max(0.0),
+                );
                 draw_rows(sheet, rest, false, &sides);
             }
         }
@@ -94,7 +99,7 @@ fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
 }
 
 /// Draws the producer at the left, a row for Kafka if `has_kafka` is set, and a row for each broker in `sides`.
-fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]) {
+fn draw_rows(sheet: &mut Sheet, bounds: Rect, has_kafka: bool, sides: &[OtherSide]) {
     let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
     let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
     let lanes = lanes.clamp(2, MAX_LANES) as f64;
@@ -107,19 +112,19 @@ fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]
     };
     let weights: f64 = rows.iter().copied().map(weight).sum();
     let (title, gaps) = (Row::title_height(sheet), GAP * (rows.len() - 1) as f64);
-    let height = ((room.h - gaps) / weights).max(title + lanes * MIN_LANE);
+    let height = ((bounds.h - gaps) / weights).max(title + lanes * MIN_LANE);
     let whole = Rect {
         h: height * weights + gaps,
-        ..room
+        ..bounds
     };
     sheet.grow_to((whole.bottom() + GAP).round());
-    let unit = (room.w / 21.0).min(0.58 * (height - title) / lanes).clamp(14.0, 48.0);
-    let card = Rect::new(room.x, whole.centre().y - 0.8 * unit, 1.6 * unit, 1.6 * unit);
+    let unit = (bounds.w / 21.0).min(0.58 * (height - title) / lanes).clamp(14.0, 48.0);
+    let card = Rect::new(bounds.x, whole.centre().y - 0.8 * unit, 1.6 * unit, 1.6 * unit);
     producer::draw(sheet, "producer", card);
     let source = Point::new(card.right(), card.centre().y);
-    let (left, mut top) = (card.right() + (0.035 * room.w).min(unit), room.y);
+    let (left, mut top) = (card.right() + (0.035 * bounds.w).min(unit), bounds.y);
     for (number, side) in (1..).zip(rows) {
-        let panel = Rect::new(left, top, room.right() - left, height * weight(side));
+        let panel = Rect::new(left, top, bounds.right() - left, height * weight(side));
         top = panel.bottom() + GAP;
         let mut row = Row::new(sheet, number, panel, source, unit);
         match side.map(|side| (side.product, side)) {

@@ -239,13 +239,13 @@ impl Cluster {
         row.layer(sheet, "bookkeeper", shapes);
 
         let height = row.unit.min(0.72 * inside.h);
-        let room = Rect::new(
+        let bounds = Rect::new(
             inside.x + 0.5 * row.unit,
             inside.centre().y - 0.55 * height,
             inside.w - row.unit,
             height,
         );
-        let strip = LogStrip::new(sheet, row, 0, room, topic.stored(), topic.first_unacked());
+        let strip = LogStrip::new(sheet, row, 0, bounds, topic.stored(), topic.first_unacked());
         let (delay_us, now) = (
             sheet.run.world().setup().systems.others.negative_ack_delay_us,
             sheet.now,

@@ -94,13 +94,13 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
 }
 
 /// Draws the hidden jobs. Those of the first `count` consumers go to `centre(index)`, and abandoned ones to the right
-/// end of `room`. Returns the part of `room` that is still free.
+/// end of `bounds`. Returns the part of `bounds` that is still free.
 fn draw_hidden(
     sheet: &mut Sheet,
     row: &Row,
     side: &OtherSide,
     (count, centre, radius): (usize, &dyn Fn(usize) -> Point, f64),
-    room: Rect,
+    bounds: Rect,
 ) -> Rect {
     let (timeout_us, now) = (
         sheet.run.world().setup().systems.others.visibility_timeout_us,
@@ -146,12 +146,12 @@ fn draw_hidden(
     let width = if abandoned.is_empty() {
         0.0
     } else {
-        (0.5 * room.w).min(2.6 * radius * abandoned.len() as f64)
+        (0.5 * bounds.w).min(2.6 * radius * abandoned.len() as f64)
     };
     let own = Rect {
-        x: room.right() - width,
+        x: bounds.right() - width,
         w: width,
-        ..room
+        ..bounds
     };
     for ((_, item, until_us), rect) in abandoned.iter().zip(stack::places(own, abandoned.len(), 2.6 * radius)) {
         let left_us = until_us.saturating_sub(now);
@@ -167,8 +167,8 @@ fn draw_hidden(
     row.layer(sheet, "hidden", shapes);
     sheet.say(format!("SQS hides {}.", counted(side.model.in_flight(), "job")));
     Rect {
-        w: room.w - width,
-        ..room
+        w: bounds.w - width,
+        ..bounds
     }
 }
 

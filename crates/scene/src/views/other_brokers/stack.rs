@@ -13,9 +13,9 @@ pub(super) const MAX: usize = 40;
 /// How long a job that did not reach the broker stays in the picture.
 const DROPPED_US: Micros = 30_000_000;
 
-/// Returns the bounds of `count` tiles, filling `room` from the right.
-pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
-    let stack = Stack::lying(room, count as u64, 1.1 * unit);
+/// Returns the bounds of `count` tiles, filling `bounds` from the right.
+pub(super) fn places(bounds: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
+    let stack = Stack::lying(bounds, count as u64, 1.1 * unit);
     (0..count as u64).map(move |place| stack.place(place))
 }
 
@@ -23,13 +23,13 @@ pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item 
 pub(super) fn draw(
     sheet: &mut Sheet,
     row: &mut Row,
-    room: Rect,
+    bounds: Rect,
     jobs: impl Iterator<Item = Job>,
     look: RecordLook,
     entry: &[Point],
 ) -> Option<Rect> {
     let jobs: Vec<Job> = jobs.take(MAX).collect();
-    let rects: Vec<Rect> = places(room, jobs.len(), row.unit).collect();
+    let rects: Vec<Rect> = places(bounds, jobs.len(), row.unit).collect();
     for (job, rect) in jobs.into_iter().zip(&rects) {
         let tile = row.tile(sheet, job, TileRole::Original, *rect, Way { entry, onward: &[] });
         row.put(sheet, tile.looking(look));
@@ -46,9 +46,9 @@ pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Ite
 }
 
 /// Draws the jobs that were dropped lately, crossed out.
-pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, room: Rect) {
+pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, bounds: Rect) {
     let jobs = dropped_lately(side, sheet.now);
-    let Some(rect) = draw(sheet, row, room.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
+    let Some(rect) = draw(sheet, row, bounds.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
         return;
     };
     let (rect, count) = (rect.inset(-3.0), side.model.metrics().dropped);
@@ -84,11 +84,11 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
     let name = text_at(rect.x - 6.0, rect.centre().y, sheet.font, "dead letters").end();
     shapes.extend((name.width() + 2.4 * row.unit < rect.x - row.body.x).then(|| Ink::Soft.text(name)));
     row.layer(sheet, "dead", shapes);
-    let room = Rect::new(rect.x + 4.0, rect.y + 1.0, rect.w - 0.3 * row.unit - 4.0, rect.h - 2.0);
+    let bounds = Rect::new(rect.x + 4.0, rect.y + 1.0, rect.w - 0.3 * row.unit - 4.0, rect.h - 2.0);
     draw(
         sheet,
         row,
-        room,
+        bounds,
         side.history.dead.iter().copied().map(Job::from),
         RecordLook::Dead,
         &[],

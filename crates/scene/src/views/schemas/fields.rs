@@ -23,8 +23,9 @@ pub(super) struct Slots {
 }
 
 impl Slots {
-    /// Creates a slot for each field name of `schemas`, over the height of `room`. A record is no wider than `room`.
-    pub(super) fn new(schemas: &[Schema], room: Rect) -> Self {
+    /// Creates a slot for each field name of `schemas`, over the height of `bounds`. A record is no wider than
+    /// `bounds`.
+    pub(super) fn new(schemas: &[Schema], bounds: Rect) -> Self {
         let is_used = |name: &&str| schemas.iter().any(|schema| schema.field(name).is_some());
         let mut names = Vec::new();
         for name in all_fields().map(|field| field.name).filter(is_used) {
@@ -32,11 +33,11 @@ impl Slots {
                 names.push(name);
             }
         }
-        let peg = (0.6 * room.h / names.len().max(FEWEST_SLOTS) as f64).min(0.58 * room.w);
+        let peg = (0.6 * bounds.h / names.len().max(FEWEST_SLOTS) as f64).min(0.58 * bounds.w);
         Self {
             names,
-            top: room.y,
-            height: room.h,
+            top: bounds.y,
+            height: bounds.h,
             peg,
             body: (0.72 * peg).max(4.0),
         }

@@ -44,7 +44,7 @@ impl Layout {
             card(width - MARGIN - readers * width, readers * width),
         );
         let below = 0.28 * service.h;
-        let room = Rect::new(
+        let record_bounds = Rect::new(
             0.0,
             top + title + padding,
             0.058 * width,
@@ -58,10 +58,18 @@ impl Layout {
             .chain(&model.reader.read)
             .map(|(_, schema)| *schema);
         let schemas: Vec<Schema> = records.chain([model.writer.schema, model.reader.schema]).collect();
-        let slots = Slots::new(&schemas, room);
-        let (gate_x, gate_width) = (service.right() + room.w + 2.0 * padding, (0.014 * width).max(7.0));
+        let slots = Slots::new(&schemas, record_bounds);
+        let (gate_x, gate_width) = (
+            service.right() + record_bounds.w + 2.0 * padding,
+            (0.014 * width).max(7.0),
+        );
         let lane_x = gate_x + gate_width + padding;
-        let lane = Rect::new(lane_x, room.y - padding, reader.x - lane_x, room.h + 2.0 * padding);
+        let lane = Rect::new(
+            lane_x,
+            record_bounds.y - padding,
+            reader.x - lane_x,
+            record_bounds.h + 2.0 * padding,
+        );
         Self {
             registry,
             service,
@@ -69,7 +77,7 @@ impl Layout {
             bin: Rect::new(
                 service.right() + 6.0,
                 lane.bottom() + 6.0,
-                1.5 * room.w + padding,
+                1.5 * record_bounds.w + padding,
                 below - 6.0,
             ),
             lane,

@@ -102,8 +102,8 @@ fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         Some(Halt::Waits) => dock - layout.gate.w - slots.peg - 6.0,
         None => dock - slots.width() - layout.padding,
     };
-    let room = first - slots.body - layout.lane.x - layout.padding;
-    let pitch = (slots.width() + 0.6 * layout.padding).min(room / (reader.waiting.len().max(2) - 1) as f64);
+    let space = first - slots.body - layout.lane.x - layout.padding;
+    let pitch = (slots.width() + 0.6 * layout.padding).min(space / (reader.waiting.len().max(2) - 1) as f64);
     let pile = reader.waiting.iter().enumerate().rev();
     let pile = pile.map(|(index, record)| (record, first - index as f64 * pitch));
     let mut drawn = Vec::new();

@@ -46,7 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 /// Draws the compatibility check as a record of one schema in the sockets of the other. The first schema is drawn
 /// alone.
 fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
-    let (new, room) = (
+    let (new, bounds) = (
         model.writer.schema,
         Rect {
             w: 0.24 * zone.w,
@@ -54,7 +54,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
         },
     );
     let Some((reader, writer)) = model.trial() else {
-        let slots = Slots::new(&[new], room);
+        let slots = Slots::new(&[new], bounds);
         let edge = zone.x + 0.27 * zone.w;
         let mut shapes = vec![slots.piece(new, edge, Ink::Edge)];
         shapes.extend(slots.names(new, (edge + slots.peg + 8.0, 0.5 * zone.w), font, None));
@@ -64,7 +64,7 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
             Vec::new()
         };
     };
-    let slots = Slots::new(&[reader, writer], room);
+    let slots = Slots::new(&[reader, writer], bounds);
     let edge = zone.x + 0.27 * zone.w;
     let mut shapes = slots.sockets(reader, edge, Some(writer));
     shapes.push(slots.piece(writer, edge - 1.0, Ink::Edge));
@@ -95,8 +95,8 @@ fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
 /// a field.
 fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     let pitch = zone.w / model.versions.len().max(3) as f64;
-    let room = Rect::new(0.0, zone.y + 0.25 * zone.h, 0.75 * pitch, 0.75 * zone.h - 2.0);
-    let slots = Slots::new(model.versions, room);
+    let bounds = Rect::new(0.0, zone.y + 0.25 * zone.h, 0.75 * pitch, 0.75 * zone.h - 2.0);
+    let slots = Slots::new(model.versions, bounds);
     let shelf = PathData::lines(&[(zone.x, zone.bottom()), (zone.right(), zone.bottom())]);
     let mut shapes = vec![Ink::Edge.stroke(2.0).path(shelf)];
     for (id, schema) in (1..).zip(model.versions) {

@@ -66,8 +66,8 @@ fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     }
     let (taper, rim) = (0.1 * rect.w, rect.y + 0.35 * rect.h);
     let pitch = (rect.w - 2.0 * taper) / unsent.len().max(3) as f64;
-    let room = Rect::new(0.0, rect.y + 3.0, 0.9 * pitch, rect.h - 7.0);
-    let slots = Slots::new(&[model.writer.schema], room);
+    let bounds = Rect::new(0.0, rect.y + 3.0, 0.9 * pitch, rect.h - 7.0);
+    let slots = Slots::new(&[model.writer.schema], bounds);
     let route = origin(sheet, layout).map(|from| [from, Point::new(layout.gate.x - layout.slots.peg, from.y)]);
     for (place, id) in (0..).zip(unsent) {
         let edge = rect.x + taper + 2.0 + f64::from(place) * pitch + slots.body;

@@ -47,13 +47,13 @@ fn named(rect: Rect, names: [&str; 2], indent: f64, font: f64) -> (Shape, Rect) 
     let [long, short] = names.map(|name| text_at(rect.x + 6.0 + indent, y, font, name).strong());
     let width = rect.w - 8.0 - indent;
     let head = font * 2.0;
-    let room = Rect::new(
+    let bounds = Rect::new(
         rect.x + 4.0,
         rect.y + head,
         rect.w - 8.0,
         (rect.h - head - 4.0).max(0.0),
     );
-    (Ink::Text.text(long.or(short.fit(width), width)), room)
+    (Ink::Text.text(long.or(short.fit(width), width)), bounds)
 }
 
 /// Records of one kind in a stack.
@@ -65,8 +65,16 @@ struct Records {
 
 /// Draws the newest records of two kinds as one stack, the second kind on top. `instance` and `instance + 1` make their
 /// tile ids unique. The first `read` records are drawn as already read.
-fn stack(sheet: &mut Sheet, topic: Focus, instance: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
-    let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
+fn stack(
+    sheet: &mut Sheet,
+    topic: Focus,
+    instance: u16,
+    kinds: &[Records; 2],
+    read: u64,
+    bounds: Rect,
+    places: &Places,
+) {
+    let Some(&subject) = topic.keys().first().filter(|_| bounds.h >= 8.0) else {
         return;
     };
     // Neither colour is close to red or green, which the doors use.
@@ -78,7 +86,7 @@ fn stack(sheet: &mut Sheet, topic: Focus, instance: u16, kinds: &[Records; 2], r
     // At a high rate, the tiles are a sample of the records.
     let each = u64::from(topic.rate().div_ceil(4)).next_power_of_two();
     let counts = kinds.each_ref().map(|kind| kind.count.div_ceil(each));
-    let stack = Stack::with_side(room, places.tile * 1.2);
+    let stack = Stack::with_side(bounds, places.tile * 1.2);
     let most = stack
         .capacity()
         .min((MAX_TILES / (places.rows.len() + places.resources.len())) as u64);
@@ -110,7 +118,7 @@ fn application_card(
 ) -> Vec<Shape> {
     let (rect, font) = (row.card, places.font);
     let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
-    let (name, mut room) = named(rect, [&application.user; 2], font * 1.7, font);
+    let (name, mut bounds) = named(rect, [&application.user; 2], font * 1.7, font);
     let centre = Point::new(rect.x + 4.0 + font * 0.8, rect.y + font * 1.1);
     let records = |count, look, route: &[Point]| Records {
         count,
@@ -175,13 +183,13 @@ fn application_card(
     }
     for (ink, text) in lines {
         description += &format!(" {}.", capitalised(&text));
-        if room.h >= font * 1.3 {
-            shapes.push(ink.text(text_at(room.x + 2.0, room.y + font * 0.5, font, text).fit(room.w)));
-            room = Rect::new(room.x, room.y + font * 1.3, room.w, room.h - font * 1.3);
+        if bounds.h >= font * 1.3 {
+            shapes.push(ink.text(text_at(bounds.x + 2.0, bounds.y + font * 0.5, font, text).fit(bounds.w)));
+            bounds = Rect::new(bounds.x, bounds.y + font * 1.3, bounds.w, bounds.h - font * 1.3);
         }
     }
     if let Some(topic) = topic {
-        stack(sheet, topic, instance, &kinds, 0, room, places);
+        stack(sheet, topic, instance, &kinds, 0, bounds, places);
     }
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
@@ -221,7 +229,7 @@ fn topic(
     users: &[(&Application, &Acl, &Road)],
     places: &Places,
 ) -> Vec<Shape> {
-    let (label, room) = named(rect, [&format!("topic {name}"), name], 0.0, places.font);
+    let (label, bounds) = named(rect, [&format!("topic {name}"), name], 0.0, places.font);
     let world = sheet.world.world();
     if let Some(topic) = world.setup().find_topic(name).map(|topic| world.on_topic(topic)) {
         let (mut route, mut read) = (Vec::new(), 0);
@@ -241,7 +249,7 @@ fn topic(
             look: RecordLook::Plain,
             route,
         });
-        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, room, places);
+        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, bounds, places);
         let description = format!("The topic {name} has got {}.", counted(stored, "record"));
         sheet.part(name, rect, description, Click::to(Destination::flow(topic)));
     }
@@ -259,14 +267,14 @@ fn other_resource(
 ) -> Vec<Shape> {
     let name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let long = format!("{} {name}", acl.resource_type.option());
-    let (label, room) = named(rect, [&long, &name], 0.0, places.font);
+    let (label, bounds) = named(rect, [&long, &name], 0.0, places.font);
     let mut shapes = card(rect, false, None);
     shapes.push(label);
     let group = sheet
         .world
         .group_named(&acl.name)
         .filter(|_| acl.resource_type == ResourceType::Group);
-    let radius = (room.w.min(room.h) / 2.0).min(48.0);
+    let radius = (bounds.w.min(bounds.h) / 2.0).min(48.0);
     if let (Some((_, group)), Some((application, ..)), true) = (group, users.first(), radius >= 9.0) {
         let mut permissions = application.permissions.iter();
         let is_refused =
@@ -281,7 +289,7 @@ fn other_resource(
         let state = match (left_us > 0, is_refused) {
             (_, false) if group.state() != GroupStateName::Stable && group.members().next().is_some() => {
                 let badge = Badge::new("rebalancing", Ink::Warn);
-                shapes.extend(badge.shapes(Point::new(room.centre().x - badge.width() / 2.0, room.centre().y)));
+                shapes.extend(badge.shapes(Point::new(bounds.centre().x - badge.width() / 2.0, bounds.centre().y)));
                 return shapes;
             }
             (true, false) => SessionState::Alive,
@@ -289,7 +297,7 @@ fn other_resource(
             (false, true) => SessionState::Over,
             (false, false) => return shapes,
         };
-        shapes.extend(symbols::session(room.centre(), radius, left, state, Some(&countdown)));
+        shapes.extend(symbols::session(bounds.centre(), radius, left, state, Some(&countdown)));
     }
     shapes
 }

@@ -83,12 +83,12 @@ fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
     while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {
         columns[*to] = columns[*from] + 1;
     }
-    let has_room = |columns: &[usize], node: usize| {
+    let can_move_right = |columns: &[usize], node: usize| {
         let mut leaving = edges.iter().filter(|(from, _)| *from == node);
         let arriving = edges.iter().filter(|(_, to)| *to == node).count();
         leaving.clone().count() >= arriving && leaving.all(|(_, to)| columns[*to] > columns[node] + 1)
     };
-    while let Some((from, _)) = edges.iter().find(|(from, _)| has_room(&columns, *from)) {
+    while let Some((from, _)) = edges.iter().find(|(from, _)| can_move_right(&columns, *from)) {
         columns[*from] += 1;
     }
     columns

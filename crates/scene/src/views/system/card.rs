@@ -200,12 +200,12 @@ impl<'c, 'w> Card<'c, 'w> {
         self.sheet.part(&self.node.name, rect, description, heading.click);
     }
 
-    /// Divides `room` into `count` rows, from the top.
-    pub(super) fn rows_in(room: Rect, count: usize) -> impl Iterator<Item = Rect> {
-        let pitch = room.h / count.max(1) as f64;
+    /// Divides `bounds` into `count` rows, from the top.
+    pub(super) fn rows_in(bounds: Rect, count: usize) -> impl Iterator<Item = Rect> {
+        let pitch = bounds.h / count.max(1) as f64;
         let gap = if count > 1 { (0.16 * pitch).min(10.0) } else { 0.0 };
-        let height = (room.h + gap) / count.max(1) as f64 - gap;
-        (0..count).map(move |place| Rect::new(room.x, room.y + place as f64 * (height + gap), room.w, height))
+        let height = (bounds.h + gap) / count.max(1) as f64 - gap;
+        (0..count).map(move |place| Rect::new(bounds.x, bounds.y + place as f64 * (height + gap), bounds.w, height))
     }
 
     /// The width and the height of a tile in a row.

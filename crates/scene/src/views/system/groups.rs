@@ -96,7 +96,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         member.waiting = waiting_for(real.number);
         members.push(member);
     }
-    let (count, mut room) = (members.len(), card.body);
+    let (count, mut bounds) = (members.len(), card.body);
     let mut facts = vec![
         counted(count as u64, "consumer"),
         // No broker knows what a real client has processed.
@@ -107,15 +107,15 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     ];
     if card.node.has_counts() && card.max_rows > 1 {
         let rows = 40.0 * count.clamp(1, card.max_rows) as f64;
-        room.h *= rows / (rows + STORE);
-        let top = room.bottom() + 6.0;
+        bounds.h *= rows / (rows + STORE);
+        let top = bounds.bottom() + 6.0;
         facts.extend(super::store::draw(
             card,
-            Rect::new(room.x, top, room.w, card.body.bottom() - top),
+            Rect::new(bounds.x, top, bounds.w, card.body.bottom() - top),
         ));
     }
     let is_down = count > 0 && members.iter().all(|member| member.look.status.is_gone());
-    draw_members(card, members, room);
+    draw_members(card, members, bounds);
     if card.node.region == Region::East && group.group == card.sheet.world.group {
         card.sheet.target(Target::Group, card.ports.rect);
     }
@@ -245,9 +245,9 @@ impl Member<'_> {
 
 /// Draws a row for each member. If not all fit, those with the worst symptoms come first, and the last row represents
 /// the rest.
-fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
+fn draw_members(card: &mut Card, mut members: Vec<Member>, bounds: Rect) {
     if card.max_rows == 1 && members.len() > 1 {
-        return draw_as_discs(card, &members, room);
+        return draw_as_discs(card, &members, bounds);
     }
     if members.len() > card.max_rows {
         sort_by_key(&mut members, |member| {
@@ -263,7 +263,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
             (last.look.node, last.look.notice) = (None, Some(format!("{others} consumers")));
         }
     }
-    let rects = Card::rows_in(room, members.len());
+    let rects = Card::rows_in(bounds, members.len());
     for (mut member, rect) in members.into_iter().zip(rects) {
         let part = super::number_of((&card.node.name, member.look.node));
         member.look.busy = member.look.busy.map(|busy| card.sheet.settle(part, busy, 0.03));
@@ -302,11 +302,11 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
 }
 
 /// Draws all members as small discs in a single row. A member with a symptom is drawn as a cross.
-fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
-    let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
+fn draw_as_discs(card: &mut Card, members: &[Member], bounds: Rect) {
+    let pitch = (bounds.w / members.len() as f64).min(bounds.h).min(26.0);
     for (index, Member { look, .. }) in members.iter().enumerate() {
         let (centre, radius) = (
-            Point::new(room.x + (index as f64 + 0.5) * pitch, room.centre().y),
+            Point::new(bounds.x + (index as f64 + 0.5) * pitch, bounds.centre().y),
             0.38 * pitch,
         );
         match look.severity {
@@ -317,11 +317,11 @@ fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
             None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
         }
     }
-    let side = room.h.min(20.0);
+    let side = bounds.h.min(20.0);
     card.ports.rows.push(Row {
         of: RowOf::Rest,
-        rect: room,
-        seat: Rect::new(room.right() - side, room.centre().y - side / 2.0, 0.8 * side, side),
+        rect: bounds,
+        seat: Rect::new(bounds.right() - side, bounds.centre().y - side / 2.0, 0.8 * side, side),
         pile: None,
         free: (0.0, 0.0),
     });

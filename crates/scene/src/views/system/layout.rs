@@ -67,7 +67,7 @@ impl Footprint {
 struct Request {
     nodes: Vec<Footprint>,
     edges: Vec<(usize, usize)>,
-    room: (f64, f64),
+    available: (f64, f64),
 }
 
 /// The positions of the nodes and edges of the map.
@@ -93,13 +93,13 @@ impl MapLayout {
 
     /// Returns the layout of `graph` for the available size. The last layouts are cached, because the graph seldom
     /// changes and the map is drawn ten times a second.
-    pub(super) fn of(graph: &Graph, room: (f64, f64)) -> Rc<Self> {
+    pub(super) fn of(graph: &Graph, available: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;
         thread_local!(static LAST: RefCell<Vec<(Request, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
         let request = Request {
             nodes: graph.nodes.iter().map(Footprint::new).collect(),
             edges: [&graph.edges[..], &graph.neighbours].concat(),
-            room,
+            available,
         };
         LAST.with_borrow_mut(|last| {
             if let Some((_, layout)) = last.iter().find(|(other, _)| *other == request) {
@@ -120,7 +120,7 @@ impl Request {
         let fitting = tries.into_iter().find_map(|(max_rows, blocks)| {
             let layout = self.stacked(max_rows, blocks);
             let is_roomy = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
-            (is_roomy && layout.size.1 <= self.room.1).then_some(layout)
+            (is_roomy && layout.size.1 <= self.available.1).then_some(layout)
         });
         fitting.unwrap_or_else(|| self.stacked(1, 1))
     }
@@ -174,12 +174,12 @@ impl Request {
         let columns: Vec<Vec<f64>> = blocks.iter().map(|block| self.columns(block)).collect();
         let width = columns.iter().flatten().map(|width| width + GAP).sum::<f64>() - GAP;
         let edge = if has_regions { 16.0 } else { 0.0 };
-        let unit = ((self.room.0 - 2.0 * margin) / width).clamp(UNIT.0, UNIT.1);
+        let unit = ((self.available.0 - 2.0 * margin) / width).clamp(UNIT.0, UNIT.1);
         let most = STRETCH.1.min(0.16 * unit).max(1.4);
-        let stretch = ((self.room.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, most);
+        let stretch = ((self.available.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, most);
         let size = (
-            self.room.0.max((unit * width + 2.0 * margin).round()),
-            self.room.1.max((stretch * height + 2.0 * margin + edge).round()),
+            self.available.0.max((unit * width + 2.0 * margin).round()),
+            self.available.1.max((stretch * height + 2.0 * margin + edge).round()),
         );
         let mut layout = MapLayout {
             nodes: vec![Rect::default(); self.nodes.len()],

@@ -42,15 +42,15 @@ pub(super) fn draw(card: &mut Card) {
         real_names(topic),
         usize::from(setup.producers) + topic.real_producers_for(None).count(),
     );
-    let mut room = card.body;
+    let mut bounds = card.body;
     if stuck > 0 {
-        let length = room.w * stuck as f64 / (stuck as f64 + 200.0);
-        let pile = Rect::new(room.right() - length, room.centre().y, length, room.h / 2.0);
+        let length = bounds.w * stuck as f64 / (stuck as f64 + 200.0);
+        let pile = Rect::new(bounds.right() - length, bounds.centre().y, length, bounds.h / 2.0);
         card.shapes.extend(striped(
             pile,
             mark.as_ref().map_or(Ink::Warn, |mark| severity_ink(mark.severity)),
         ));
-        room.h = room.h / 2.0 - 2.0;
+        bounds.h = bounds.h / 2.0 - 2.0;
     }
     let shows_size = card
         .sheet
@@ -59,9 +59,9 @@ pub(super) fn draw(card: &mut Card) {
         .chosen()
         .is_some_and(|details| details.has(Detail::Bytes));
     if shows_size || writes.too_large > 0 {
-        record_and_gate(card, room);
+        record_and_gate(card, bounds);
     } else {
-        card.shapes.extend(symbols::producers(room, producers as _));
+        card.shapes.extend(symbols::producers(bounds, producers as _));
     }
     let size = bytes_down(setup.workload.value_bytes.into());
     let note = match if real.is_some() {
@@ -94,27 +94,30 @@ pub(super) fn draw(card: &mut Card) {
 }
 
 /// Draws a record in front of an opening for `max.request.size`, both with areas in proportion to their bytes.
-fn record_and_gate(card: &mut Card, room: Rect) {
-    let (setup, y) = (card.focus.topic(), room.centre().y);
+fn record_and_gate(card: &mut Card, bounds: Rect) {
+    let (setup, y) = (card.focus.topic(), bounds.centre().y);
     let (bytes, limit) = (
         f64::from(setup.workload.value_bytes),
         f64::from(setup.producer.max_request_size),
     );
-    let most = room.h.min(room.w - 12.0);
+    let most = bounds.h.min(bounds.w - 12.0);
     let opening = most * (limit / bytes.max(20.0 * limit)).sqrt();
     let side = (opening * (bytes / limit).sqrt()).max(4.0);
-    let x = room.right() - 3.0;
-    let mut wall = PathData::lines(&[(x, room.y), (x, y - opening / 2.0 - 3.0)]);
-    wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, room.bottom())]);
+    let x = bounds.right() - 3.0;
+    let mut wall = PathData::lines(&[(x, bounds.y), (x, y - opening / 2.0 - 3.0)]);
+    wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, bounds.bottom())]);
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
     let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
     let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
     card.shapes.push(Ink::Edge.fill().record(record));
-    let free = record.x - room.x;
+    let free = record.x - bounds.x;
     if free >= 16.0 {
-        let radius = (0.4 * free).min(0.3 * room.h).min(20.0);
-        card.shapes
-            .extend(symbols::producer(Point::new(room.x + free / 2.0, y), radius, Ink::Soft));
+        let radius = (0.4 * free).min(0.3 * bounds.h).min(20.0);
+        card.shapes.extend(symbols::producer(
+            Point::new(bounds.x + free / 2.0, y),
+            radius,
+            Ink::Soft,
+        ));
     }
     if is_refused {
         card.shapes.extend(symbols::cross_symbol(

@@ -24,9 +24,9 @@ fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
     right
 }
 
-/// Draws a bar for each key into `room`. A dashed outline marks the expected count, so missing records leave a gap and
-/// duplicates rise above it. Returns a text description of each bar.
-pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
+/// Draws a bar for each key into `bounds`. A dashed outline marks the expected count, so missing records leave a gap
+/// and duplicates rise above it. Returns a text description of each bar.
+pub(super) fn draw(card: &mut Card, bounds: Rect) -> Vec<String> {
     let group = card.focus;
     let running = || {
         group
@@ -45,19 +45,19 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
     let columns: Vec<(KeyId, u64, u64)> = right
         .map(|(subject, right)| (subject, count_of(subject), right.into()))
         .collect();
-    let has_names = room.h >= 56.0 && room.w >= 120.0;
-    let floor = room.bottom() - if has_names { 16.0 } else { 0.0 };
+    let has_names = bounds.h >= 56.0 && bounds.w >= 120.0;
+    let floor = bounds.bottom() - if has_names { 16.0 } else { 0.0 };
     let highest = columns
         .iter()
         .map(|(_, count, right)| *count.max(right))
         .max()
         .unwrap_or(0) as f64;
     // The counts grow without limit, so the scale keeps the bars below the top.
-    let per_record = (floor - room.y - 12.0).max(0.0) / (highest + 6.0);
-    let pitch = room.w / columns.len().max(1) as f64;
+    let per_record = (floor - bounds.y - 12.0).max(0.0) / (highest + 6.0);
+    let pitch = bounds.w / columns.len().max(1) as f64;
     let mut descriptions = Vec::new();
     for (index, (subject, count, right)) in columns.into_iter().enumerate() {
-        let (x, width) = (room.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
+        let (x, width) = (bounds.x + (index as f64 + 0.16) * pitch, 0.68 * pitch);
         let span = |from: u64, to: u64| {
             Rect::new(
                 x,
@@ -100,7 +100,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
     card.shapes.push(
         Ink::Edge
             .stroke(1.5)
-            .path(PathData::lines(&[(room.x, floor), (room.right(), floor)])),
+            .path(PathData::lines(&[(bounds.x, floor), (bounds.right(), floor)])),
     );
     descriptions
 }

@@ -75,9 +75,9 @@ impl Bucket {
 
     /// Returns the point nearest to `place` at which a square of size `side` fits between the walls and below the lid.
     pub(super) fn holding(&self, place: Point, side: f64) -> Point {
-        let room = self.rect.inset(side / 2.0 + WALL + 2.0);
-        let x = place.x.min(room.right() - self.lean).max(room.x + self.lean);
-        Point::new(x, place.y.max(room.y).min(room.bottom()))
+        let bounds = self.rect.inset(side / 2.0 + WALL + 2.0);
+        let x = place.x.min(bounds.right() - self.lean).max(bounds.x + self.lean);
+        Point::new(x, place.y.max(bounds.y).min(bounds.bottom()))
     }
 
     fn level(&self, count: u64) -> f64 {

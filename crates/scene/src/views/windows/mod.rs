@@ -35,13 +35,13 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let Some(model) = WindowsModel::new(sheet.world, &sheet.run.projections().streams, max_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
-    let room = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
-    if top + room + 4.0 > sheet.size.1 + 0.5 {
-        sheet.grow_to(top + room + 4.0);
+    let rows_height = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
+    if top + rows_height + 4.0 > sheet.size.1 + 0.5 {
+        sheet.grow_to(top + rows_height + 4.0);
     }
     let axis = Axis::new(sheet, &model, top);
-    axis.draw(sheet, &model, top + room - 2.0 * sheet.font);
-    let height = room / model.rows.len() as f64;
+    axis.draw(sheet, &model, top + rows_height - 2.0 * sheet.font);
+    let height = rows_height / model.rows.len() as f64;
     let eased = sheet.ease(0, "row height", height).max(height);
     for (index, row) in model.rows.iter().enumerate() {
         // The first row shrinks gradually to make space for a new one.

@@ -60,8 +60,8 @@ impl Delivery<'_> {
 
     /// The side length of the tile of a highlighted or dropped record.
     fn large(&self) -> f64 {
-        let room = (0.2 * self.axis.span).min(0.45 * self.bucket.rect.h);
-        (0.75 * room).clamp(16.0, 38.0)
+        let space = (0.2 * self.axis.span).min(0.45 * self.bucket.rect.h);
+        (0.75 * space).clamp(16.0, 38.0)
     }
 
     /// The point above the bucket at the timestamp of the record.
@@ -148,8 +148,8 @@ impl Delivery<'_> {
     fn draw_dropped(&self, sheet: &mut Sheet, id: &str) {
         let (rect, side) = (self.bucket.rect, self.large());
         let x = (rect.centre().x + self.axis.span / 2.0).min(sheet.size.0 - side / 2.0 - 2.0);
-        let room = ((rect.h / (side + 4.0)) as usize).max(1);
-        let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(room)..];
+        let max_tiles = ((rect.h / (side + 4.0)) as usize).max(1);
+        let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(max_tiles)..];
         let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
         for (number, record) in dropped.iter().enumerate() {
             let place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));

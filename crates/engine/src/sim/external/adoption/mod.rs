@@ -37,7 +37,7 @@ impl World {
                 self.audits[topic] = Audit::default();
                 topic
             }
-            None if self.has_room_to_draw(name, partitions) && !self.is_of_scenario(name) => {
+            None if self.has_capacity_to_draw(name, partitions) && !self.is_of_scenario(name) => {
                 let place = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
                 match place.or_else(|| self.take_over_framework_topic(name)) {
                     Some(topic) => topic,
@@ -61,7 +61,7 @@ impl World {
 
     /// Whether a new topic fits within the picture's limit of partitions. The partitions of frameworks' topics are
     /// collapsed, so they do not count against an application's topic.
-    fn has_room_to_draw(&self, name: &str, partitions: u16) -> bool {
+    fn has_capacity_to_draw(&self, name: &str, partitions: u16) -> bool {
         let counts_all = self.framework_of(name).is_some();
         let others = self.topics().filter(|topic| counts_all || topic.framework().is_none());
         let others: u16 = others.map(|topic| topic.partition_count()).sum();

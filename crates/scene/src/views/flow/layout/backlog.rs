@@ -41,11 +41,11 @@ impl FlowScene {
             };
             return [vec![ink.fill().path(rows)], labels].concat();
         }
-        let room = columns.lane.0 - 12.0 - columns.keys;
-        let length = (room * share).max(2.0);
+        let space = columns.lane.0 - 12.0 - columns.keys;
+        let length = (space * share).max(2.0);
         let text = |text: String| text_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
 
-        let label = text(format!("{count} wait for send()")).or(text(count), room);
+        let label = text(format!("{count} wait for send()")).or(text(count), space);
         let mut shapes = symbols::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
         shapes.push(ink.text(label));
         shapes

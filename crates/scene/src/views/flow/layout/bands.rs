@@ -81,8 +81,8 @@ impl FlowScene {
                 .chain(heights)
                 .collect::<Vec<f64>>()
         };
-        let has_room = !columns.is_narrow && least(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
-        let pitch = if has_room { SALT_PITCH } else { 0.0 };
+        let has_space = !columns.is_narrow && least(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
+        let pitch = if has_space { SALT_PITCH } else { 0.0 };
         let centres = spread(&least(pitch), rows, 64.0);
         let (typed_y, centres) = centres.split_at(usize::from(own_row.is_some()));
 
@@ -144,7 +144,7 @@ impl FlowScene {
             let (y, height) = (motion.ease(mover, "y", *centre), motion.ease(mover, "width", whole));
             self.draw_source(source, first);
             fronts.extend(match model.senders.is_empty() {
-                true => self.draw_key(source, first, Point::new(y, height), has_room),
+                true => self.draw_key(source, first, Point::new(y, height), has_space),
                 false => self.draw_senders(source),
             });
         }
@@ -268,17 +268,17 @@ impl FlowScene {
         }
         let rate = rate_text(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
         if !columns.is_narrow {
-            let has_room =
+            let has_space =
                 !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
-            let (room, is_wide) = (
+            let (space, is_wide) = (
                 columns.source - 8.0 - x,
-                width >= 34.0 || !self.model.has_keys || has_room,
+                width >= 34.0 || !self.model.has_keys || has_space,
             );
             let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
             let name = text_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
             let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
-            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(room, &others)));
-            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + 9.0, 12.0, &rate).fit(room))));
+            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(space, &others)));
+            shapes.extend(is_wide.then(|| Ink::Soft.text(text_at(x, y + 9.0, 12.0, &rate).fit(space))));
         }
         if has_salts && !source.is_quiet {
             shapes.extend(self.suffixes(source, &self.bands[first..], y));
@@ -349,7 +349,7 @@ impl FlowScene {
 
         self.bands.push(band);
         let mut tile = PlacedRecord::new(&typed.record, rect.centre(), tile);
-        tile.rect.x = self.lanes[lane].room.0 + 4.0;
+        tile.rect.x = self.lanes[lane].pile_range.0 + 4.0;
         self.lanes[lane].free.0 = tile.rect.right() + 6.0;
         self.add_tiles(vec![tile]);
         shapes

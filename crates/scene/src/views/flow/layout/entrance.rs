@@ -30,12 +30,12 @@ impl FlowScene {
             shapes.extend(striped(pile, ink));
             let text = |text: String| text_at(0.0, y, 12.0, text).strong();
             let count = grouped(lane.stuck);
-            let room = placed.back() - placed.room.0 - if lane.held.is_some() { f64::INFINITY } else { 8.0 };
+            let space = placed.back() - placed.pile_range.0 - if lane.held.is_some() { f64::INFINITY } else { 8.0 };
             let inside = [format!("← {count} wait in the producers"), format!("← {count} wait")].map(text);
             let is_free = lane.waiting <= placed.scale.tiles;
-            if let Some(label) = inside.into_iter().find(|label| is_free && label.width() <= room) {
+            if let Some(label) = inside.into_iter().find(|label| is_free && label.width() <= space) {
                 let baseline = label.at.y;
-                shapes.push(ink.text(label.at(placed.room.0, baseline)));
+                shapes.push(ink.text(label.at(placed.pile_range.0, baseline)));
             } else if let Some(label) = Some(text(count)).filter(|label| label.width() + 14.0 <= rect.x - start) {
                 let frame = Rect::new(rect.x - 16.0 - label.width(), y - 9.0, label.width() + 6.0, 18.0);
                 let baseline = label.at.y;

@@ -33,30 +33,35 @@ impl FlowScene {
         if model.hash.is_empty() || model.hash_height == 0.0 {
             return;
         }
-        let room = Rect::new(
+        let bounds = Rect::new(
             self.columns.keys,
             top,
             width - 2.0 * self.columns.keys,
             model.hash_height - 5.0,
         );
-        let form = match (model.hash.len(), room.h) {
+        let form = match (model.hash.len(), bounds.h) {
             (1, 56.0..) => Form::Tall,
             (1, 36.0..) => Form::Low,
             _ => Form::Line,
         };
-        let pad = if room.h < 36.0 { 0.0 } else { 3.0 };
-        let pitch = (room.h - 2.0 * pad) / model.hash.len() as f64;
+        let pad = if bounds.h < 36.0 { 0.0 } else { 3.0 };
+        let pitch = (bounds.h - 2.0 * pad) / model.hash.len() as f64;
         let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
         for (index, chain) in model.hash.iter().enumerate() {
-            let row = Rect::new(room.x + 5.0, top + pad + pitch * index as f64, room.w - 10.0, pitch);
+            let row = Rect::new(bounds.x + 5.0, top + pad + pitch * index as f64, bounds.w - 10.0, pitch);
             right = right.max(draw_chain(chain, row.inset(1.0), form, model.has_hash_steps, &mut shapes) + 5.0);
         }
-        let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);
+        let frame = Rect::new(
+            bounds.x,
+            top,
+            right.max(self.columns.gate.1 + 12.0) - bounds.x,
+            bounds.h,
+        );
         shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 10.0));
         self.add_layer("hash", shapes);
         let descriptions: Vec<String> = model.hash.iter().map(HashChain::description).collect();
         let boxes = Vec::from_iter(&model.hash[0].boxes);
-        let fits = length(&boxes, if form == Form::Line { form } else { Form::Tall }) <= room.w - 12.0;
+        let fits = length(&boxes, if form == Form::Line { form } else { Form::Tall }) <= bounds.w - 12.0;
         let click = match boxes.iter().any(|one| one.is_inner) {
             false => Click::NOTHING,
             true if fits => Click::on(Target::HashSteps),

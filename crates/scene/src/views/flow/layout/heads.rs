@@ -117,10 +117,10 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
             (ViewId::Groups, "Who owned which partition when, and each rebalance"),
         ),
     };
-    let has_room = columns.card.1 - columns.card.0 >= 165.0;
+    let has_space = columns.card.1 - columns.card.0 >= 165.0;
     let group = match notice {
-        Some(notice) if has_room => format!("{kind} {notice}"),
-        None if has_room => format!("{kind} {name}"),
+        Some(notice) if has_space => format!("{kind} {notice}"),
+        None if has_space => format!("{kind} {name}"),
         _ if columns.is_narrow => "Group".to_owned(),
         _ => "Consumers".to_owned(),
     };

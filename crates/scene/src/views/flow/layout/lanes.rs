@@ -25,7 +25,7 @@ pub(in crate::views::flow) struct PlacedLane {
     pub(in crate::views::flow) inflow: f64,
     pub(super) bands: usize,
     /// The x range available to the pile. The front of the pile is at its right end.
-    pub(super) room: (f64, f64),
+    pub(super) pile_range: (f64, f64),
     /// The part of the pile's x range that has neither records nor text.
     pub(in crate::views::flow) free: (f64, f64),
     pub(super) tile: (f64, f64),
@@ -46,7 +46,7 @@ impl PlacedLane {
 
     /// The x of the back of the pile, where arriving records join it.
     pub(in crate::views::flow) fn back(&self) -> f64 {
-        self.room.1 - self.pile
+        self.pile_range.1 - self.pile
     }
 }
 
@@ -89,8 +89,8 @@ impl FlowScene {
             _ => 0.3,
         };
         let front = right - (behind * (right - left)).max(23.0);
-        let room = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
-        let scale = Pile::new(room.1 - room.0, tile.0, model.half_lag);
+        let pile_range = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
+        let scale = Pile::new(pile_range.1 - pile_range.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
             let mover = Mover::Lane(lane.partition);
             let (now_y, height) = (
@@ -103,8 +103,8 @@ impl FlowScene {
                 goal_y: y,
                 inflow,
                 bands,
-                room,
-                free: (room.0, room.1 - scale.length(lane.waiting)),
+                pile_range,
+                free: (pile_range.0, pile_range.1 - scale.length(lane.waiting)),
                 tile,
                 scale,
                 pile: scale.length(lane.waiting),

@@ -11,7 +11,7 @@ use partitura_lesson::IntendedSymptom;
 impl FlowScene {
     /// The x of the committed offset, or of the consumer's position if the committed offset is not drawn.
     pub(super) fn committed_x(&self, lane: &FlowLane, placed: &PlacedLane) -> f64 {
-        let (rect, position, uncommitted) = (placed.rect, placed.room.1 + 1.0, lane.uncommitted.unwrap_or(0));
+        let (rect, position, uncommitted) = (placed.rect, placed.pile_range.1 + 1.0, lane.uncommitted.unwrap_or(0));
         let records = uncommitted.unsigned_abs();
         match uncommitted {
             0.. => {
@@ -28,7 +28,7 @@ impl FlowScene {
         let Some(uncommitted) = lane.uncommitted else {
             return Vec::new();
         };
-        let (rect, position, y) = (placed.rect, placed.room.1 + 1.0, placed.rect.centre().y);
+        let (rect, position, y) = (placed.rect, placed.pile_range.1 + 1.0, placed.rect.centre().y);
         let records = uncommitted.unsigned_abs();
         let committed = self.committed_x(lane, placed);
         let is_stake = !lane.is_read && records > 0;

@@ -16,7 +16,7 @@ impl FlowScene {
         } else {
             0.0
         };
-        let (scale, front, y) = (placed.scale, placed.room.1 - 2.0 * ring, placed.rect.centre().y);
+        let (scale, front, y) = (placed.scale, placed.pile_range.1 - 2.0 * ring, placed.rect.centre().y);
         let mut shapes = match (
             Point::new(front - 1.5, y),
             (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
@@ -56,8 +56,15 @@ impl FlowScene {
             let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * index.min(5) as f64;
             tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
         }
-        let room = (placed.room.0, front);
-        let count = self.count(lane, &PlacedLane { room, ..placed.clone() }, &tiles);
+        let pile_range = (placed.pile_range.0, front);
+        let count = self.count(
+            lane,
+            &PlacedLane {
+                pile_range,
+                ..placed.clone()
+            },
+            &tiles,
+        );
         shapes.extend(self.add_tiles(tiles));
         shapes.extend(count);
         shapes
@@ -108,7 +115,7 @@ impl FlowScene {
         let label = |text: &String| text_at(0.0, y, size, text).strong_if(symptom.is_some());
         let back = placed.back().min(named) - 6.0;
         let on_bar =
-            (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
+            (placed.pile_range.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
         // Moving records must not cover the number.
         let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
         for label in texts.iter().map(label) {
@@ -127,7 +134,7 @@ impl FlowScene {
             .iter()
             .map(label)
             .map(|label| label.size(11.5))
-            .find(|label| label.width() + 70.0 <= placed.room.1 - left)
+            .find(|label| label.width() + 70.0 <= placed.pile_range.1 - left)
             .or(texts.last().map(label))
         else {
             return Vec::new();

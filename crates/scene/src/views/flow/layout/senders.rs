@@ -9,12 +9,12 @@ use partitura_draw::{Ink, PathData, Point, Rect, Shape, symbols, text_at};
 
 impl FlowScene {
     pub(super) fn sender_cards(&self) -> impl Iterator<Item = (&FlowSender, Rect)> {
-        let (columns, room) = (self.columns, self.columns.keys_bottom - self.columns.rows.0);
-        let (width, height) = (columns.source - columns.keys - 6.0, (0.28 * room).clamp(50.0, 96.0));
+        let (columns, space) = (self.columns, self.columns.keys_bottom - self.columns.rows.0);
+        let (width, height) = (columns.source - columns.keys - 6.0, (0.28 * space).clamp(50.0, 96.0));
         let card = |share: f64| {
             Rect::new(
                 columns.keys,
-                columns.rows.0 + share * room - height / 2.0,
+                columns.rows.0 + share * space - height / 2.0,
                 width,
                 height,
             )

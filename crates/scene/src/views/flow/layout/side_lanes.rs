@@ -81,7 +81,7 @@ impl FlowScene {
             let mut tiles = waiting(lane, rect, columns.is_narrow);
             tiles.extend(
                 card.iter()
-                    .flat_map(|card| card.trail(&lane.handled, card.places().room().1)),
+                    .flat_map(|card| card.trail(&lane.handled, card.places().content_span().1)),
             );
             let records = self.add_tiles(tiles);
             self.add_layer(format!("{id}-records"), records);
@@ -143,8 +143,8 @@ impl FlowScene {
         let text = lane
             .tier
             .map_or_else(|| "dead".to_owned(), |(_, delay_us)| time_exact(delay_us));
-        let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
-        shapes.push(Ink::Text.text(text_at(symbol.x + radius + 5.0, y, size, text).strong().fit(room)));
+        let (size, space) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
+        shapes.push(Ink::Text.text(text_at(symbol.x + radius + 5.0, y, size, text).strong().fit(space)));
         if columns.is_narrow {
             let name = lane
                 .tier
@@ -171,7 +171,7 @@ impl FlowScene {
             }
         }
         let Some(card) = placed.card else { return shapes };
-        let ((dial, radius), (left, right)) = (card.places().dial(), card.places().room());
+        let ((dial, radius), (left, right)) = (card.places().dial(), card.places().content_span());
         let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
         shapes.push(Ink::Edge.stroke(1.2).path(link));
         shapes.extend(symbols::card(card.rect, false, None));

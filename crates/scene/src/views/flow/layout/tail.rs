@@ -67,14 +67,14 @@ impl FlowScene {
         let pitch = (columns.rows.1 - columns.rows.0) / self.cards.len().max(1) as f64;
         for (card, counts) in counts {
             let whole = [(String::new(), counts.whole)];
-            let has_room = !columns.is_narrow && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
-            let parts = if has_room { &counts.parts[..] } else { &whole };
+            let has_space = !columns.is_narrow && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
+            let parts = if has_space { &counts.parts[..] } else { &whole };
             for (row, (salt, count)) in parts.iter().enumerate() {
                 let width = full * *count as f64 / sum.total.max(*count) as f64;
                 let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
                 let text = |text: &str| text_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
-                let room = left - card.right() - 30.0;
-                let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), room);
+                let space = left - card.right() - 30.0;
+                let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), space);
                 let from = Point::new(
                     if columns.is_narrow {
                         card.right()
@@ -102,9 +102,9 @@ impl FlowScene {
                 }
             }
         }
-        let (x, room) = (frame.centre().x, frame.w - 6.0);
+        let (x, space) = (frame.centre().x, frame.w - 6.0);
         let total = sum.sent.map_or_else(|| "?".to_owned(), |_| grouped(sum.total));
-        let size = (room / (0.64 * total.chars().count() as f64)).clamp(10.0, 19.0);
+        let size = (space / (0.64 * total.chars().count() as f64)).clamp(10.0, 19.0);
         let (state_ink, state) = match sum.sent {
             None => (Ink::Soft, String::new()),
             Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
@@ -117,11 +117,15 @@ impl FlowScene {
         shapes.insert(0, ink.fill().faded(0.62).path(bands));
         shapes.extend([
             Ink::Panel.fill().edged(ink, 2.0).rect(frame, 11.0),
-            Ink::Soft.text(text_at(x, y - 22.0, 12.0, format!("Σ {}", sum.name)).middle().fit(room)),
+            Ink::Soft.text(
+                text_at(x, y - 22.0, 12.0, format!("Σ {}", sum.name))
+                    .middle()
+                    .fit(space),
+            ),
             Ink::Text.text(text_at(x, y, size, total).strong().middle()),
         ]);
         let state = text_at(x, y + 22.0, 11.5, state).middle();
-        shapes.extend((state.width() <= room).then(|| state_ink.text(state)));
+        shapes.extend((state.width() <= space).then(|| state_ink.text(state)));
         self.add_layer("sum", shapes);
     }
 
@@ -179,9 +183,9 @@ impl FlowScene {
             } else {
                 (tile.rect.right() + pad, y)
             };
-            let room = slot.right() - 3.0 - x;
+            let space = slot.right() - 3.0 - x;
             let line = |y: f64, text: &str| text_at(x, y, size, text);
-            let lines = match middle_space(name).filter(|_| slot.h >= 24.0 && line(0.0, name).width() > room) {
+            let lines = match middle_space(name).filter(|_| slot.h >= 24.0 && line(0.0, name).width() > space) {
                 Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
                 None => vec![line(name_y, name)],
             };
@@ -190,7 +194,7 @@ impl FlowScene {
             } else {
                 &mut shapes
             };
-            to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(room))));
+            to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(space))));
             if is_late && is_high {
                 let text = |text| text_at(tile.rect.right() + pad + 2.0, y, size, text).strong();
                 shapes.push(

@@ -156,8 +156,8 @@ impl FlowModel {
             (true, 431.0..) if request.choices.has_hash_steps => 68.0,
             (true, _) => 46.0,
         };
-        let room = (request.size.0, request.size.1 - hash_height);
-        let columns = Columns::new(room, view.partitions.len(), extras);
+        let space = (request.size.0, request.size.1 - hash_height);
+        let columns = Columns::new(space, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
         // Less than a second's worth of records; at a low rate, several seconds' worth.
         let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));

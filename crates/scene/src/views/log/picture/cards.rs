@@ -15,10 +15,10 @@ use partitura_lesson::IntendedSymptom;
 /// The minimum and maximum distance between the centres of two cards.
 const PITCH: (f64, f64) = (64.0, 190.0);
 
-pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], room: Rect) {
+pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bounds: Rect) {
     let count = writers.len() as f64;
     let names = Vec::from_iter(writers.iter().map(|writer| writer.name.as_str()));
-    let pitch = (room.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
+    let pitch = (bounds.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
     sheet.grow_to(pitch * count);
     let is_written = |log: &&PlacedLog| writers.iter().any(|writer| writer.topics.contains(&log.topic.name));
     let written = logs
@@ -26,15 +26,15 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], ro
         .filter(is_written)
         .map(|log| log.lane)
         .reduce(|all, lane| all.union(&lane));
-    let top = (written.unwrap_or(room).centre().y - pitch * count / 2.0)
-        .min(room.bottom() - pitch * count)
+    let top = (written.unwrap_or(bounds).centre().y - pitch * count / 2.0)
+        .min(bounds.bottom() - pitch * count)
         .max(0.0);
     for (writer, place) in writers.iter().zip(0..) {
         let centre = Point::new(
-            room.centre().x,
+            bounds.centre().x,
             sheet.ease(&writer.name, "y", top + pitch * (f64::from(place) + 0.5)),
         );
-        let rect = around(centre, room.w, (pitch - 8.0).min(0.9 * room.w + 14.0));
+        let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
         for log in logs.iter().filter(|log| log.replica.is_read) {
             let is_open = writer
                 .transaction

@@ -81,11 +81,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         (&replica.metrics, Ink::Soft),
         (&replica.size, Ink::Soft),
     ];
-    let (mut room, gap) = (right - left, 0.8 * font);
+    let (mut free_width, gap) = (right - left, 0.8 * font);
     let mut fitting = notes.map(|(text, ink)| {
         let label = text_at(0.0, y, font, text).ink(ink);
-        let fits = !text.is_empty() && label.width() <= room;
-        room -= if fits { label.width() + gap } else { 0.0 };
+        let fits = !text.is_empty() && label.width() <= free_width;
+        free_width -= if fits { label.width() + gap } else { 0.0 };
         fits.then_some(label)
     });
     fitting.rotate_left(2);

@@ -9,8 +9,8 @@ use partitura_format::listed;
 const TITLE: &str = "The newest record of each key";
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
-    let Some(room) = log.latest else { return };
-    let frame = Rect::new(room.x, room.y + 0.4 * room.h, room.w, 0.6 * room.h);
+    let Some(bounds) = log.latest else { return };
+    let frame = Rect::new(bounds.x, bounds.y + 0.4 * bounds.h, bounds.w, 0.6 * bounds.h);
     let title = text_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
     let mut shapes = symbols::card(frame, false, None);
     shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));

@@ -44,8 +44,8 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         true => (0.0, 0.0),
         false => ((0.17 * width).clamp(72.0, 180.0), (0.05 * width).max(14.0)),
     };
-    let room = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
-    let logs = places::lay_out(sheet, &scene, room);
+    let bounds = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
+    let logs = places::lay_out(sheet, &scene, bounds);
     for log in &logs {
         head::draw(sheet, log);
         segments::draw(sheet, log, scene.has_segments);
@@ -60,6 +60,6 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         sheet,
         &writers,
         &logs,
-        Rect::new(room.right() + gutter, room.y, cards, room.h),
+        Rect::new(bounds.right() + gutter, bounds.y, cards, bounds.h),
     );
 }

@@ -88,9 +88,9 @@ struct Scale {
     has_feet: bool,
 }
 
-pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) -> Vec<PlacedLog<'s>> {
+pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, bounds: Rect) -> Vec<PlacedLog<'s>> {
     let is_free = sheet.shown.details.is_free();
-    let height = |scale| stack(scene, room, scale, is_free).1 - room.y;
+    let height = |scale| stack(scene, bounds, scale, is_free).1 - bounds.y;
     let mut scale = Scale {
         line: (1.3 * sheet.font).round(),
         tile: TILE.0,
@@ -103,13 +103,13 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) ->
         || height(Scale {
             tile: 1.5 * TILE.0,
             ..scale
-        }) <= room.h;
-    if height(scale) > room.h {
+        }) <= bounds.h;
+    if height(scale) > bounds.h {
         (scale.has_feet, scale.line) = (false, (1.2 * sheet.font).round());
     }
     // A record that is much higher than wide looks like a bar.
     let slots = scene.topics.iter().map(slots).min().unwrap_or(COLUMNS);
-    let highest = (3.4 * room.w / slots as f64).min(0.3 * room.w).min(TILE.1);
+    let highest = (3.4 * bounds.w / slots as f64).min(0.3 * bounds.w).min(TILE.1);
     let grown = |tile: f64| Scale {
         tile,
         gap: (0.3 * tile - 2.0).min(24.0),
@@ -119,12 +119,16 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) ->
         .step_by(2)
         .map(f64::from)
         .collect::<Vec<_>>();
-    let index = fitting.partition_point(|tile| height(grown(*tile)) <= room.h);
+    let index = fitting.partition_point(|tile| height(grown(*tile)) <= bounds.h);
     let tile = index.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
     sheet.grow_to(height(grown(tile)) + 4.0);
-    let y = sheet.ease("logs", "top", room.y + 0.45 * (room.h - height(grown(tile))).max(0.0));
+    let y = sheet.ease(
+        "logs",
+        "top",
+        bounds.y + 0.45 * (bounds.h - height(grown(tile))).max(0.0),
+    );
     let scale = grown(sheet.ease("logs", "tile", tile));
-    stack(scene, Rect { y, ..room }, scale, is_free).0
+    stack(scene, Rect { y, ..bounds }, scale, is_free).0
 }
 
 fn slots(topic: &Topic) -> usize {
@@ -156,18 +160,18 @@ fn has_latest(scene: &LogScene) -> bool {
             .is_some_and(|newest| newest.len() <= MAX_KEYS)
 }
 
-/// Stacks the logs from the top of `room`. Returns them, and the y of the bottom edge.
-fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
-    let (Scale { line, tile, .. }, mut y, mut logs) = (scale, room.y, Vec::new());
+/// Stacks the logs from the top of `bounds`. Returns them, and the y of the bottom edge.
+fn stack(scene: &LogScene, bounds: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
+    let (Scale { line, tile, .. }, mut y, mut logs) = (scale, bounds.y, Vec::new());
     let mut row = |height: f64| {
         y += height;
-        Rect::new(room.x, y - height, room.w, height)
+        Rect::new(bounds.x, y - height, bounds.w, height)
     };
     let pad = (0.12 * tile).clamp(2.0, 12.0);
     for topic in &scene.topics {
         let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
         let inlet = if topic.has_producers {
-            (0.07 * room.w).min(64.0)
+            (0.07 * bounds.w).min(64.0)
         } else {
             pad
         };

@@ -44,8 +44,8 @@ pub(super) fn symbols_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> V
         shapes.push(ink.text(text_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, text).middle()));
     }
     if store.symptom.is_some() {
-        let room = log.lane.right() - log.border(log.replica.strip.columns.len());
-        let radius = (0.4 * room).min(0.4 * log.tiles.h).min(28.0);
+        let free_width = log.lane.right() - log.border(log.replica.strip.columns.len());
+        let radius = (0.4 * free_width).min(0.4 * log.tiles.h).min(28.0);
         shapes.extend(symbols::no_entry_symbol(
             Point::new(log.lane.right() - 1.25 * radius, log.tiles.centre().y),
             radius,

@@ -55,8 +55,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             one.outcome.label(),
         );
         // No bracket follows an open one in its row, so the label can use the rest of the row.
-        let room = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
-        shapes.extend((label.width() <= room).then(|| ink.text(label)));
+        let max_width = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
+        shapes.extend((label.width() <= max_width).then(|| ink.text(label)));
         sheet.keep_clear(Rect { h: 3.0, ..rect });
     }
     if !replica.last_batch.is_empty() && !log.topic.has_transactions {

@@ -33,16 +33,16 @@ struct Board {
     tile: (f64, f64),
 }
 
-pub(super) fn draw(sheet: &mut Sheet, room: Rect, queue: &OtherSide) {
+pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, queue: &OtherSide) {
     let Some((migration, _)) = sheet.run.world().migration() else {
         return;
     };
     let columns = Columns::new(sheet, migration, queue);
-    let board = Board::new(sheet, room, &columns);
-    let size = (1.3 * board.tile.1).min(room.right() - board.effects.right() - 4.0);
-    let card = Rect::new(room.right() - size, room.centre().y - size / 2.0, size, size);
+    let board = Board::new(sheet, bounds, &columns);
+    let size = (1.3 * board.tile.1).min(bounds.right() - board.effects.right() - 4.0);
+    let card = Rect::new(bounds.right() - size, bounds.centre().y - size / 2.0, size, size);
     producer::draw(sheet, "migration-producer", card);
-    let mut rows = ROWS.map(|number| Row::new(sheet, number, room, card.centre(), board.tile.1));
+    let mut rows = ROWS.map(|number| Row::new(sheet, number, bounds, card.centre(), board.tile.1));
     effects::draw(sheet, &mut rows, &board, &columns, migration);
     for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
         sides::draw(sheet, row, &board, &columns, (side, migration), card);
@@ -53,17 +53,17 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, queue: &OtherSide) {
 }
 
 impl Board {
-    fn new(sheet: &mut Sheet, room: Rect, columns: &Columns) -> Self {
+    fn new(sheet: &mut Sheet, bounds: Rect, columns: &Columns) -> Self {
         /// Scales column indexes up for easing, which ignores a movement of less than a few units.
         const SCALE: f64 = 100.0;
         let count: usize = if sheet.is_narrow() { 17 } else { 19 };
         // The bin and the producer take the space of some columns.
-        let (pitch, title) = (room.w / (count as f64 + 3.6), Row::title_height(sheet));
-        let (left, width) = (room.x + 1.4 * pitch, pitch * count as f64);
-        let height = (1.15 * pitch).min((room.h - 2.0 * title) / 9.0);
+        let (pitch, title) = (bounds.w / (count as f64 + 3.6), Row::title_height(sheet));
+        let (left, width) = (bounds.x + 1.4 * pitch, pitch * count as f64);
+        let height = (1.15 * pitch).min((bounds.h - 2.0 * title) / 9.0);
         let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);
         let effects = around(
-            Point::new(left + width / 2.0, room.centre().y),
+            Point::new(left + width / 2.0, bounds.centre().y),
             width + 0.6 * pitch,
             3.3 * height,
         );
@@ -78,7 +78,7 @@ impl Board {
         let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
         let first = sheet.ease(0, "first", SCALE * first as f64) / SCALE - columns.earlier as f64;
         Self {
-            lanes: [lane(room.y + title), lane(room.bottom() - title - 1.35 * height)],
+            lanes: [lane(bounds.y + title), lane(bounds.bottom() - title - 1.35 * height)],
             effects,
             left,
             pitch,

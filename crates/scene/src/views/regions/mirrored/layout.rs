@@ -17,7 +17,7 @@ const MAIN_SHARE: f64 = 0.6;
 pub(super) struct Layout {
     pub(super) font: f64,
     /// The bounds of the whole picture.
-    room: Rect,
+    bounds: Rect,
     band_height: f64,
     /// The margin inside a region's band.
     pad: f64,
@@ -32,16 +32,16 @@ impl Layout {
         sheet.grow_to(MIN_HEIGHT);
         let full_height = sheet.size.1.max(MIN_HEIGHT);
         let (width, height) = (sheet.size.0, (full_height - 12.0).min(MAX_HEIGHT));
-        let room = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
+        let bounds = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
         let (pad, aisle_width) = if sheet.is_narrow() { (7.0, 18.0) } else { (18.0, 44.0) };
         let aisle_x = match main {
-            None => room.right() - pad,
-            Some(Region::East) => room.x + MAIN_SHARE * room.w,
-            Some(Region::West) => room.right() - MAIN_SHARE * room.w,
+            None => bounds.right() - pad,
+            Some(Region::East) => bounds.x + MAIN_SHARE * bounds.w,
+            Some(Region::West) => bounds.right() - MAIN_SHARE * bounds.w,
         };
         Self {
             font: sheet.font,
-            room,
+            bounds,
             band_height: 0.39 * height,
             pad,
             aisle: (sheet.ease(0, "aisle", aisle_x), aisle_width),
@@ -52,8 +52,8 @@ impl Layout {
     /// each other.
     pub(super) fn y(&self, region: Region, share: f64) -> f64 {
         match region {
-            Region::East => self.room.y + share * self.band_height,
-            Region::West => self.room.bottom() - share * self.band_height,
+            Region::East => self.bounds.y + share * self.band_height,
+            Region::West => self.bounds.bottom() - share * self.band_height,
         }
     }
 
@@ -63,15 +63,15 @@ impl Layout {
     }
 
     pub(super) fn band(&self, region: Region) -> Rect {
-        self.row(region, (self.room.x, self.room.right()), 0.0, 1.0)
+        self.row(region, (self.bounds.x, self.bounds.right()), 0.0, 1.0)
     }
 
     /// Returns the left and the right edge of the column for the records that were produced in `origin`.
     pub(super) fn column(&self, origin: Region) -> (f64, f64) {
         let (x, width) = self.aisle;
         match origin {
-            Region::East => (self.room.x + self.pad, x - width / 2.0),
-            Region::West => (x + width / 2.0, self.room.right() - self.pad),
+            Region::East => (self.bounds.x + self.pad, x - width / 2.0),
+            Region::West => (x + width / 2.0, self.bounds.right() - self.pad),
         }
     }
 
@@ -92,12 +92,12 @@ impl Layout {
 
     /// The centre y of the gap between the regions.
     pub(super) fn middle_y(&self) -> f64 {
-        self.room.centre().y
+        self.bounds.centre().y
     }
 
     /// The point at which a region's title begins, in the row of its clients.
     pub(super) fn title(&self, region: Region) -> Point {
-        Point::new(self.room.x + self.pad, self.y(region, 0.19))
+        Point::new(self.bounds.x + self.pad, self.y(region, 0.19))
     }
 
     /// Returns the bounds of a client's card. The group is always left of the producer, and with two columns the gap

@@ -32,18 +32,18 @@ impl Scale {
             (true, true) => (0.45, (pair.tail().count() as f64).min(MAX_TILES)),
             (true, false) => (0.45, 0.0),
         };
-        let (room, offsets) = ((lane.w - 10.0).max(1.0), pair.source.stored.clone());
-        let pitch = (tile_share * room / MAX_TILES).min(0.7 * lane.h).max(13.0);
+        let (width, offsets) = ((lane.w - 10.0).max(1.0), pair.source.stored.clone());
+        let pitch = (tile_share * width / MAX_TILES).min(0.7 * lane.h).max(13.0);
         let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MAX_PER_S;
-        let wanted = (tile_share * room / pitch + 0.01).min(max_tiles).floor();
+        let wanted = (tile_share * width / pitch + 0.01).min(max_tiles).floor();
         // Counted in tenths, because easing ignores a change of less than a few units.
         let tenths = if is_slow { 10.0 * wanted } else { 0.0 };
-        let tiles = (sheet.ease(1 + pair.source.region as u32, "tiles", tenths) / 10.0).min(room / pitch);
+        let tiles = (sheet.ease(1 + pair.source.region as u32, "tiles", tenths) / 10.0).min(width / pitch);
         let pressed = (offsets.end.saturating_sub(offsets.start) as f64 - tiles).max(0.0);
         Self {
             offsets,
             left: lane.x + 5.0,
-            bar: (pressed, (room - tiles * pitch) * pressed / (pressed + HALF_BAR)),
+            bar: (pressed, (width - tiles * pitch) * pressed / (pressed + HALF_BAR)),
             pitch,
         }
     }

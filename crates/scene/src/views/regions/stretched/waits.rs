@@ -8,23 +8,23 @@ use partitura_engine::base::Micros;
 use partitura_format::time_down;
 
 /// The minimum latency that a full-length bar stands for, so that a low latency looks short.
-const MIN_ROOM_US: Micros = 180_000;
+const MIN_SCALE_US: Micros = 180_000;
 
-pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
+pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
     let (font, all) = (sheet.font, model.waits(sheet.now));
-    let rows = if room.h < 90.0 { 3 } else { 4 };
+    let rows = if bounds.h < 90.0 { 3 } else { 4 };
     let shown = &all[all.len().saturating_sub(rows)..];
-    let full_us = shown.iter().map(|wait| wait.us).fold(MIN_ROOM_US, Micros::max);
+    let full_us = shown.iter().map(|wait| wait.us).fold(MIN_SCALE_US, Micros::max);
     let title = text_at(
-        room.x + 4.0,
-        room.y + 0.7 * font,
+        bounds.x + 4.0,
+        bounds.y + 0.7 * font,
         font,
         "From send() to the acknowledgement",
     );
-    let mut shapes = vec![Ink::Soft.text(title.fit(room.w))];
-    let (top, height) = (room.y + 1.5 * font, (room.h - 1.5 * font) / rows as f64);
+    let mut shapes = vec![Ink::Soft.text(title.fit(bounds.w))];
+    let (top, height) = (bounds.y + 1.5 * font, (bounds.h - 1.5 * font) / rows as f64);
     for (index, wait) in shown.iter().enumerate() {
-        let row = Rect::new(room.x + 4.0, top + index as f64 * height, room.w - 8.0, height);
+        let row = Rect::new(bounds.x + 4.0, top + index as f64 * height, bounds.w - 8.0, height);
         shapes.extend(bar(sheet, row, wait, full_us));
     }
     sheet.layer("waits", shapes);
@@ -32,10 +32,10 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     let description = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
         format!("The last write was acknowledged after {}.", time_down(us))
     });
-    sheet.part_place("waits", room);
+    sheet.part_place("waits", bounds);
     sheet.say(description.clone());
     sheet
-        .thing("part-waits".to_owned(), room, description, Click::NOTHING)
+        .thing("part-waits".to_owned(), bounds, description, Click::NOTHING)
         .value = last;
 }
 
@@ -44,8 +44,8 @@ fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     let (y, size) = (row.centre().y, 0.84 * row.h);
     let tile = sheet.tile(wait.id, 0, around(Point::new(row.x + size / 2.0, y), 0.9 * size, size));
     let mut shapes = draw_tiles([tile].iter());
-    let (x, room) = (row.x + 1.2 * size, row.w - 2.6 * size - 4.6 * sheet.font);
-    let length = (room * wait.us as f64 / full_us as f64).max(2.0);
+    let (x, max_length) = (row.x + 1.2 * size, row.w - 2.6 * size - 4.6 * sheet.font);
+    let length = (max_length * wait.us as f64 / full_us as f64).max(2.0);
     let ink = if wait.is_over { Ink::Soft } else { Ink::Warn };
     shapes.push(ink.fill().rect(Rect::new(x, y - 0.3 * size, length, 0.6 * size), 3.0));
     if wait.is_over {
