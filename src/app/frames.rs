@@ -196,9 +196,9 @@ fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn)
     if (is_due && drawn.now != Some(now)) || drawn.clock != node {
         (drawn.now, drawn.clock) = (Some(now), node);
         let (moment, micros) = clock_us(now);
-        for (place, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
+        for (node_ref, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
             // A new text node would make the browser check each `:has()` again.
-            if let Some(node) = place.get() {
+            if let Some(node) = node_ref.get() {
                 node.first_child().unwrap_or(node).set_text_content(Some(text));
             }
         }

@@ -97,8 +97,8 @@ fn App() -> Html {
     let layout = &context.read().layout;
     // `static/boot.js` sets the same attribute for the styles until the app is loaded.
     use_effect_with(layout.is_at_start, |is_at_start| {
-        let place = if *is_at_start { "start" } else { "run" };
-        let _ = gloo::utils::document_element().set_attribute("data-place", place);
+        let screen = if *is_at_start { "start" } else { "run" };
+        let _ = gloo::utils::document_element().set_attribute("data-place", screen);
     });
     html! {
         <>

@@ -138,8 +138,8 @@ fn replaced(text: &str, [open, close]: [&str; 2], new: impl Fn(&str) -> String) 
     let parts = text
         .split(open)
         .enumerate()
-        .map(|(place, part)| match part.split_once(close) {
-            Some((old, rest)) if place > 0 => format!("{}{close}{rest}", new(old)),
+        .map(|(index, part)| match part.split_once(close) {
+            Some((old, rest)) if index > 0 => format!("{}{close}{rest}", new(old)),
             _ => part.to_owned(),
         });
     parts.collect::<Vec<_>>().join(open)

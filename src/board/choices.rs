@@ -45,11 +45,11 @@ fn row(
         ChoiceControl::List { options, current } => {
             let entries = options.iter().enumerate();
             let entries: Vec<_> = entries
-                .map(|(place, option)| (place.to_string(), option.label.clone()))
+                .map(|(index, option)| (index.to_string(), option.label.clone()))
                 .collect();
             let options = options.clone();
-            let on_choose = on_choose.reform(move |place: String| {
-                let chosen = place.parse().ok().and_then(|place: usize| options.get(place));
+            let on_choose = on_choose.reform(move |index: String| {
+                let chosen = index.parse().ok().and_then(|index: usize| options.get(index));
                 chosen.map(|option| option.values.clone()).unwrap_or_default()
             });
             let value = current.to_string();

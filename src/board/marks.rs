@@ -11,11 +11,11 @@ use yewdux::use_store_value;
 #[derive(PartialEq, Properties)]
 pub struct BoardMarksProps {
     /// The bounds of the parts in the picture. If a part has several, the first is its main node.
-    pub places: Vec<(PartId, Rect)>,
+    pub part_bounds: Vec<(PartId, Rect)>,
 }
 
 #[partitura_component::component]
-pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
+pub fn BoardMarks(BoardMarksProps { part_bounds }: &BoardMarksProps) -> Html {
     let (context, state) = (use_run(Pace::Still), use_store_value::<BoardState>());
     // A card belongs to its board, and to the run that it was opened in.
     let scenario = context.read().playback.run().scenario().id.clone();
@@ -26,23 +26,23 @@ pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
     let Some(card) = &state.0 else {
         return Html::default();
     };
-    let place_of = |id: &PartId| places.iter().find(|(own, _)| own == id).map(|(_, rect)| *rect);
-    let own = card.part.as_ref().map(place_of);
+    let bounds_of = |id: &PartId| part_bounds.iter().find(|(own, _)| own == id).map(|(_, rect)| *rect);
+    let own = card.part.as_ref().map(bounds_of);
     // Undo may have removed the part.
     if own == Some(None) {
         return Html::default();
     }
     let offered = |offer: &Offer| {
         let class = classes!("board-offer", offer.edit.is_none().then_some("is-refused"));
-        place_of(&offer.part).map(|rect| html! { <div {class} style={style(rect)}></div> })
+        bounds_of(&offer.part).map(|rect| html! { <div {class} style={style(rect)}></div> })
     };
     html! {
         <div class="board-marks" data-screen-only="">
             if let Some(Some(rect)) = own { <div class="board-chosen" style={style(rect)}></div> }
             <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
             // The card goes into a portal, because the picture would clip it.
-            if let Some(place) = gloo::utils::document().get_element_by_id("card") {
-                { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, place) }
+            if let Some(host) = gloo::utils::document().get_element_by_id("card") {
+                { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, host) }
             }
         </div>
     }

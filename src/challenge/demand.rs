@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct DemandRowProps {
     /// The index of the requirement in the challenge.
-    pub place: usize,
+    pub index: usize,
     pub demand: Demand,
     /// The verdict on the requirement; `None` before the first test.
     pub verdict: Option<DemandVerdict>,
@@ -40,7 +40,7 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
         Some(DemandState::Open) | None => ("open", None, ""),
     };
     let toggle = {
-        let (has_hint, index) = (has_hint.clone(), props.place);
+        let (has_hint, index) = (has_hint.clone(), props.index);
         button("link", "hint")
             .pressed(*has_hint)
             .on(context.callback(move |context, _| {
@@ -56,7 +56,7 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
     let is_failed = state == "failed";
     html! {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
-            data-testid={format!("demand-{}", props.place + 1)}>
+            data-testid={format!("demand-{}", props.index + 1)}>
             <i aria-hidden="true">{ icon.map(sign) }</i>
             <details open={state != "met"}>
                 <summary><h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4></summary>

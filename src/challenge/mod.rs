@@ -60,7 +60,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         .iter()
         .position(|(id, _)| *id == scenario.id)
         .filter(|_| page.origin.is_none() && page.layout.path.is_none());
-    let place = number.map_or(String::new(), |number| {
+    let index = number.map_or(String::new(), |number| {
         format!(" {} of {}", number + 1, CHALLENGES.len())
     });
     let is_known = |demand: &Demand| {
@@ -98,16 +98,16 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     };
     // The rows stay in their order while the runs are played.
     let is_judged = examination.is_some_and(|test| test.played() >= test.runs());
-    let has_failed = |place: usize| {
+    let has_failed = |index: usize| {
         is_judged
             && verdicts
                 .as_ref()
-                .is_some_and(|all| all[place].state == DemandState::Failed)
+                .is_some_and(|all| all[index].state == DemandState::Failed)
     };
-    let (failed, others): (Vec<_>, Vec<_>) = known().partition(|(place, _)| has_failed(*place));
-    let demands = failed.into_iter().chain(others).map(|(place, own)| {
-        let verdict = verdicts.as_ref().map(|verdicts| verdicts[place].clone());
-        html! { <demand::DemandRow key={place} {place} demand={own.clone()} {verdict} is_stale={!is_current} /> }
+    let (failed, others): (Vec<_>, Vec<_>) = known().partition(|(index, _)| has_failed(*index));
+    let demands = failed.into_iter().chain(others).map(|(index, own)| {
+        let verdict = verdicts.as_ref().map(|verdicts| verdicts[index].clone());
+        html! { <demand::DemandRow key={index} {index} demand={own.clone()} {verdict} is_stale={!is_current} /> }
     });
     let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
     let budget = known().find_map(|(_, demand)| match demand.test {
@@ -121,15 +121,15 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     };
     let terms = Vec::from_iter(known().map(|(_, demand)| (demand.title.clone(), demand_terms(challenge, demand))));
     // On a phone the requirements are below the board, and only the button is in view.
-    let demands_place = body.clone();
+    let requirements_node = body.clone();
     let test = button("strong", "test-design").on(on_test.reform(move |event| {
-        bring_into_view(&demands_place);
+        bring_into_view(&requirements_node);
         event
     }));
     html! {
         <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
             <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and demands">
-                <p class="eyebrow">{ format!("Challenge{place} · {}", challenge.level.name()) }</p>
+                <p class="eyebrow">{ format!("Challenge{index} · {}", challenge.level.name()) }</p>
                 <h2>{ &scenario.title }</h2>
                 if let Some(examination) = examination.filter(|_| has_passed) {
                     { result::view(&context, examination, number, &props.on_more) }

@@ -14,9 +14,9 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
     let cell = |row: usize, (index, column): (usize, &MarkColumn)| {
         let (mark, description) = (&column.marks[row], column.cell_text(row));
         let content = match mark {
-            Mark::Failed(marks) if marks.verdicts[column.place].replay.is_some() => {
+            Mark::Failed(marks) if marks.verdicts[column.index].replay.is_some() => {
                 let (marks, hand_in, id, demand) =
-                    (marks.clone(), marking.hand_ins[row].clone(), column.part, column.place);
+                    (marks.clone(), marking.hand_ins[row].clone(), column.part, column.index);
                 let watch = context.callback(move |context, _| {
                     if let Some((file, replay)) = hand_in.work.design(id).zip(marks.verdicts[demand].replay.as_ref()) {
                         watch_design(context, id, file, replay, PathId::Marks);

@@ -65,7 +65,7 @@ pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
     let is_empty = report.receipts.is_empty();
     // The list is short so that the section *Now* stays in view. *What was read* lists the other receipts.
     let needs_a_look =
-        |(place, receipt): &(usize, &Receipt)| place + LAST_RECEIPTS >= report.receipts.len() || !receipt.is_clean();
+        |(index, receipt): &(usize, &Receipt)| index + LAST_RECEIPTS >= report.receipts.len() || !receipt.is_clean();
     html! {
         <div {onpaste} {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
             <section class="cluster-input">

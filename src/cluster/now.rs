@@ -87,10 +87,10 @@ fn square(kind: &'static str) -> Html {
 }
 
 fn legend(brokers: &[BrokerReplicas], per_square: usize) -> Html {
-    let is_shown = |place: &usize| brokers.iter().any(|broker| broker.kinds()[*place].1 > 0);
+    let is_shown = |index: &usize| brokers.iter().any(|broker| broker.kinds()[*index].1 > 0);
     let kinds = (0..BrokerReplicas::KINDS.len())
         .filter(is_shown)
-        .map(|place| BrokerReplicas::KINDS[place]);
+        .map(|index| BrokerReplicas::KINDS[index]);
     let scale = match per_square {
         1 => "A square is one replica:".to_owned(),
         _ => format!("A square is up to {} replicas:", grouped(per_square as u64)),

@@ -26,7 +26,7 @@ pub fn Risks(props: &RisksProps) -> Html {
     let (all, done) = (report.risks.len(), verdicts.len());
     let card = |index: usize| {
         let key = report.risks[index].rule.title;
-        html! { <RiskCard {key} {report} place={index} verdict={verdicts.get(index).cloned()} {on_leave} /> }
+        html! { <RiskCard {key} {report} index={index} verdict={verdicts.get(index).cloned()} {on_leave} /> }
     };
     let on_two_hashes = dispatch.reduce_mut_callback_with(|store, is_on| {
         store.change(|session| session.choices.has_two_hashes = is_on);
@@ -71,7 +71,7 @@ pub fn Risks(props: &RisksProps) -> Html {
 struct RiskCardProps {
     report: SharedReport,
     /// The index of the risk in the report.
-    place: usize,
+    index: usize,
     verdict: Option<Verdict>,
     on_leave: Callback<()>,
 }
@@ -80,12 +80,12 @@ struct RiskCardProps {
 fn RiskCard(
     RiskCardProps {
         report,
-        place,
+        index,
         verdict,
         on_leave,
     }: &RiskCardProps,
 ) -> Html {
-    let Some(risk) = report.risks.get(*place) else {
+    let Some(risk) = report.risks.get(*index) else {
         return Html::default();
     };
     let (standing, tag) = match verdict.as_ref().map(|verdict| verdict.standing) {
@@ -96,8 +96,8 @@ fn RiskCard(
         Some(Standing::NotPlayed) => ("open", "Not played"),
     };
     let cure = {
-        let (report, place, verdict) = (report.clone(), *place, verdict.clone());
-        move |()| steps(&report.risks[place].instructions(&report, verdict.as_ref()))
+        let (report, index, verdict) = (report.clone(), *index, verdict.clone());
+        move |()| steps(&report.risks[index].instructions(&report, verdict.as_ref()))
     };
     html! {
         <li data-standing={standing}>

@@ -141,7 +141,7 @@ pub fn Played(
         on_leave,
     }: &PlayedProps,
 ) -> Html {
-    let (answer, place) = (use_state_eq(|| None::<Result<Answer, String>>), use_node_ref());
+    let (answer, container) = (use_state_eq(|| None::<Result<Answer, String>>), use_node_ref());
     use_effect_with((report.clone(), question.clone()), {
         let answer = answer.setter();
         move |(report, question)| {
@@ -153,10 +153,10 @@ pub fn Played(
         }
     });
     use_effect_with(
-        (place.clone(), question.clone(), answer.is_some()),
-        |(place, question, _)| {
+        (container.clone(), question.clone(), answer.is_some()),
+        |(container, question, _)| {
             if question.is_some() {
-                bring_into_view(place);
+                bring_into_view(container);
             }
         },
     );
@@ -181,7 +181,7 @@ pub fn Played(
         };
         html! { <div class="cluster-answer">{ title }{ outcome }</div> }
     });
-    html! { <div ref={place} role="status" class="cluster-played">{ inside }</div> }
+    html! { <div ref={container} role="status" class="cluster-played">{ inside }</div> }
 }
 
 async fn play(report: &Report, question: &Question) -> Result<Answer, String> {

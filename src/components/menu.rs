@@ -96,8 +96,8 @@ fn keep_inside(list: &HtmlElement, (x, y): (f64, f64)) {
         ("left", x, list.offset_width(), width),
         ("top", y, list.offset_height(), height),
     ] {
-        let place = at.min(space - f64::from(own) - 8.0).max(8.0);
-        let _ = list.style().set_property(side, &format!("{place:.0}px"));
+        let position = at.min(space - f64::from(own) - 8.0).max(8.0);
+        let _ = list.style().set_property(side, &format!("{position:.0}px"));
     }
 }
 

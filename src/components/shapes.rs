@@ -39,9 +39,9 @@ fn shape(shape: &Shape) -> Html {
             }
         }
         Shape::Letters { letters, y, size, ink } => {
-            let places: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
-            let places: Vec<&str> = places.iter().map(AttrValue::as_str).collect();
-            let (x, y, fill) = (places.join(" "), px(*y), colour(*ink));
+            let positions: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
+            let positions: Vec<&str> = positions.iter().map(AttrValue::as_str).collect();
+            let (x, y, fill) = (positions.join(" "), px(*y), colour(*ink));
             html! {
                 <text class="heavy" {x} {y} font-size={px(*size)} text-anchor="middle" {fill}>
                     { letters.iter().map(|(letter, _)| letter).collect::<String>() }

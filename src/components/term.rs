@@ -27,12 +27,12 @@ pub struct Term {
     whole: NodeRef,
     word: NodeRef,
     /// The position of the tooltip, while it is shown.
-    place: Option<Place>,
+    tooltip_position: Option<TooltipPosition>,
     id: String,
 }
 
 #[derive(Clone, Copy)]
-struct Place {
+struct TooltipPosition {
     left: f64,
     /// The distance in pixels to the top of the window, or to its bottom if the tooltip is above the term.
     edge: f64,
@@ -53,18 +53,18 @@ impl Component for Term {
         Self {
             whole: NodeRef::default(),
             word: NodeRef::default(),
-            place: None,
+            tooltip_position: None,
             id: format!("term-{slug}"),
         }
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: TermMsg) -> bool {
-        let before = self.place.is_some();
-        self.place = match msg {
-            TermMsg::Show => self.word.cast::<Element>().and_then(|word| place_beside(&word)),
+        let before = self.tooltip_position.is_some();
+        self.tooltip_position = match msg {
+            TermMsg::Show => self.word.cast::<Element>().and_then(|word| position_beside(&word)),
             TermMsg::Hide => None,
         };
-        before || self.place.is_some()
+        before || self.tooltip_position.is_some()
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -96,15 +96,15 @@ impl Component for Term {
                     class={if props.code { "term mono" } else { "term" }}
                     role="button"
                     tabindex="0"
-                    aria-describedby={self.place.map(|_| self.id.clone())}
+                    aria-describedby={self.tooltip_position.map(|_| self.id.clone())}
                     onclick={link.callback(|_| TermMsg::Show)}
                     onfocus={link.callback(|_: FocusEvent| TermMsg::Show)}
                     onkeydown={on_key}
                 >
                     { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }
                 </span>
-                if let Some(place) = self.place {
-                    <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={place.style()}>
+                if let Some(position) = self.tooltip_position {
+                    <span class={if props.moment.is_some() { "meaning leads" } else { "meaning" }} role="tooltip" id={self.id.clone()} style={position.style()}>
                         <strong>{ props.title.clone() }</strong>{ " " }{ props.meaning.clone() }
                         // The link opens a new tab, so that the reader's position in this lesson is kept.
                         if let Some(moment) = &props.moment {
@@ -117,7 +117,7 @@ impl Component for Term {
     }
 }
 
-impl Place {
+impl TooltipPosition {
     fn style(self) -> String {
         let side = if self.above { "bottom" } else { "top" };
         format!("left: {:.0}px; {side}: {:.0}px; width: {WIDTH}px", self.left, self.edge)
@@ -125,7 +125,7 @@ impl Place {
 }
 
 /// Positions the tooltip inside the window: below the term, or above it if the term is in the lower part of the window.
-fn place_beside(word: &Element) -> Option<Place> {
+fn position_beside(word: &Element) -> Option<TooltipPosition> {
     let window = gloo::utils::window();
     let width = window.inner_width().ok()?.as_f64()?;
     let height = window.inner_height().ok()?.as_f64()?;
@@ -137,5 +137,5 @@ fn place_beside(word: &Element) -> Option<Place> {
     } else {
         word.bottom() + 6.0
     };
-    Some(Place { left, edge, above })
+    Some(TooltipPosition { left, edge, above })
 }

@@ -77,9 +77,9 @@ fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
     let notch = speed::notch(now);
     let label = |stop: usize| {
         let on_click = on_intent.reform(move |_| Intent::Speed(speed::at_notch(stop)));
-        let place = format!("left: {:.2}%", stop as f64 * 100.0 / last as f64);
+        let position = format!("left: {:.2}%", stop as f64 * 100.0 / last as f64);
         let class = if stop == notch { "stop on" } else { "stop" };
-        html! { <span {class} style={place} onclick={on_click}>{ speed::at_notch(stop).to_string() }</span> }
+        html! { <span {class} style={position} onclick={on_click}>{ speed::at_notch(stop).to_string() }</span> }
     };
     html! {
         <div class="speed">

@@ -174,9 +174,9 @@ impl ConsoleState {
                 self.console.window.terminal.abandon();
                 self.console.window.collect_output();
             }
-            let place = page.place();
+            let link_state = page.link_state();
             let effects = self.console.poll(&mut page.playback, &|playback: &Playback| {
-                address_of(&place.link(playback))
+                address_of(&link_state.link(playback))
             });
             let has_changed = effects.has_acted || effects.wanted.is_some();
             if let Some(selection) = effects.wanted {

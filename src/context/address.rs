@@ -9,7 +9,7 @@ use partitura_lesson::{DEFAULT, EMPTY, Scenario, Speed, ViewId};
 use partitura_library::handbook::HandbookAddress;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
-use partitura_run::link::{Link, LinkProblem, MovedLink, PagePlace};
+use partitura_run::link::{Link, LinkProblem, LinkedPage, MovedLink};
 use partitura_run::playback::Playback;
 use partitura_run::{Plan, Run};
 use partitura_scene::lesson::live;
@@ -21,7 +21,7 @@ pub(super) struct Opened {
     /// The opened run. `None` if the link could not be opened, and the previous run stays.
     pub(super) playback: Option<Playback>,
     pub(super) problems: Option<Problems>,
-    pub(super) place: PagePlace,
+    pub(super) link_state: LinkedPage,
 }
 
 /// Whether the address names no run, so that the start page or a [`SitePage`] is shown.
@@ -135,7 +135,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     let failed = |problems: Problems| Opened {
         playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),
-        place: PagePlace::default(),
+        link_state: LinkedPage::default(),
     };
     if !problems.is_empty() && !names_a_run && says_nothing() {
         return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
@@ -147,7 +147,7 @@ pub(super) fn open(is_first: bool) -> Opened {
                 true => merged(&fragment),
                 false => Some(told(&problems, "The rest is open.")),
             },
-            place: PagePlace {
+            link_state: LinkedPage {
                 view_id: link
                     .view_id
                     .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),

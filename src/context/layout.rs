@@ -2,7 +2,7 @@
 //! change it.
 
 use partitura_engine::base::KeyId;
-use partitura_engine::sim::RealRecordPlace;
+use partitura_engine::sim::RealRecordLocation;
 use partitura_exam::ClassPage;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
@@ -16,7 +16,7 @@ use partitura_scene::views::log::OpenedReplica;
 #[derive(Default)]
 pub struct PageLayout {
     /// The records from real clients whose content is shown: the clicked record, once for each topic that has it.
-    pub real_records: Vec<RealRecordPlace>,
+    pub real_records: Vec<RealRecordLocation>,
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
     /// The page that is shown instead of the start page.

@@ -3,7 +3,7 @@
 use super::{PageState, Problems, RunContext, address, article, files, shelf};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::PathId;
-use partitura_run::link::PagePlace;
+use partitura_run::link::LinkedPage;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::live;
 use web_sys::Element;
@@ -32,7 +32,7 @@ impl RunContext {
             return self.report(None);
         }
         let opened = address::open(self.read().layout.is_at_start);
-        self.change(|page| page.open_link(opened.playback, opened.place));
+        self.change(|page| page.open_link(opened.playback, opened.link_state));
         self.report(opened.problems);
     }
 
@@ -42,7 +42,7 @@ impl RunContext {
         self.change(|page| {
             // The start page plays only a part of its lesson.
             if page.layout.is_at_start {
-                page.open_link(Some(address::plain(live::LESSON)), PagePlace::default());
+                page.open_link(Some(address::plain(live::LESSON)), LinkedPage::default());
             }
             page.is_touched = true;
         });

@@ -40,7 +40,7 @@ pub fn StepControl() -> Html {
 }
 
 fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
-    let (place, last) = (chosen.unwrap_or(0), values.len() - 1);
+    let (position, last) = (chosen.unwrap_or(0), values.len() - 1);
     let label = chosen.map_or("–", |index| &values[index].label);
     let oninput = on_input.reform(|event: InputEvent| {
         ControlInput::Value(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
@@ -52,8 +52,8 @@ fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: 
                 type="range"
                 min="0"
                 max={last.to_string()}
-                value={place.to_string()}
-                style={format!("--at: {}%", place * 100 / last)}
+                value={position.to_string()}
+                style={format!("--at: {}%", position * 100 / last)}
                 aria-label={name.to_owned()}
                 aria-valuetext={label.to_owned()}
                 data-testid="control-slider"

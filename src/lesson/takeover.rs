@@ -23,7 +23,7 @@ pub fn Takeover() -> Html {
             return is_taken.set(true);
         }
         if !article.has_attribute("data-taken") {
-            keep_reading_place(&article);
+            keep_reading_position(&article);
         }
         let layout = &context.read().layout;
         if is_seeking && !layout.is_lab && !layout.is_presenting {
@@ -74,7 +74,7 @@ fn guess_in(section: &Element) -> Option<Given> {
 
 /// Copies the reading state from the static article to the app: an expanded *Why?*, a half-typed number and the scroll
 /// position.
-fn keep_reading_place(article: &Element) -> Option<()> {
+fn keep_reading_position(article: &Element) -> Option<()> {
     let read = find(article, "[data-open] .lesson-body")?;
     let text = document().query_selector("#app .lesson-body").ok()??;
     if let Some(why) = find(&read, ".why[open]").and(find(&text, ".why")) {

@@ -10,7 +10,7 @@ use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use partitura_run::guess::{Given, Guess};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_scene::lesson::order::{next_after, place_before_interview};
+use partitura_scene::lesson::order::{interview_position, next_after};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
@@ -83,7 +83,7 @@ fn view(shown: &Shown) -> Html {
 pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let (scenario, is_summary) = (playback.run().scenario(), playback.is_at_summary());
     let (count, number) = (scenario.steps.len(), playback.step_number());
-    let place = place_before_interview(&scenario.id).filter(|_| path == Some(PathId::Interview));
+    let lesson_number = interview_position(&scenario.id).filter(|_| path == Some(PathId::Interview));
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
         std::cmp::Ordering::Less => "done",
@@ -93,8 +93,8 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     html! {
         <>
             <p class="eyebrow" data-testid="step-number">
-                if let Some((place, of)) = place {
-                    <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
+                if let Some((lesson_number, of)) = lesson_number {
+                    <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {lesson_number} of {of}") }</a>
                     { " · " }
                 } else if let Some([_, href, label]) = path.map(PathId::row) {
                     <a {href} class="path-place">{ label }</a>

@@ -3,7 +3,7 @@
 use super::server::{self, Bytes, Record};
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, use_run};
-use partitura_engine::sim::RealRecordPlace;
+use partitura_engine::sim::RealRecordLocation;
 use partitura_format::counted;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -13,16 +13,16 @@ use yew::prelude::*;
 pub fn RealRecordDialog() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (places, names) = (&page.layout.real_records, page.playback.run().world().names());
-    if places.is_empty() {
+    let (locations, names) = (&page.layout.real_records, page.playback.run().world().names());
+    if locations.is_empty() {
         return Html::default();
     }
     let on_close = context.on_change(|page, ()| page.layout.real_records.clear());
     html! {
         <Dialog title="A real record" id="real-record" {on_close}>
-            for place in places.iter().copied() {
-                <h3>{ format!("{}, offset {}", names.partition(place.partition), place.offset) }</h3>
-                <Content {place} />
+            for location in locations.iter().copied() {
+                <h3>{ format!("{}, offset {}", names.partition(location.partition), location.offset) }</h3>
+                <Content {location} />
             }
         </Dialog>
     }
@@ -30,15 +30,15 @@ pub fn RealRecordDialog() -> Html {
 
 #[derive(PartialEq, Properties)]
 struct ContentProps {
-    place: RealRecordPlace,
+    location: RealRecordLocation,
 }
 
 #[partitura_component::component]
-fn Content(&ContentProps { place }: &ContentProps) -> Html {
+fn Content(&ContentProps { location: location }: &ContentProps) -> Html {
     let answer = use_state(|| None::<Result<Record, String>>);
-    use_effect_with(place, {
+    use_effect_with(location, {
         let answer = answer.clone();
-        move |_| spawn_local(async move { answer.set(Some(server::record(place.payload).await)) })
+        move |_| spawn_local(async move { answer.set(Some(server::record(location.payload).await)) })
     });
     let record = match &*answer {
         None => return html! { <p>{ "Asking the server…" }</p> },

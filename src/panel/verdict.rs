@@ -93,7 +93,7 @@ fn record(context: &RunContext, record: &VerdictRecord) -> Html {
             <button type="button" title="Show its value" disabled={content.is_none()} {onclick}>
                 if let Some(mark) = record.mark.clone() { <RecordChip {mark} round=true /> } else { <span /> }
                 <span class="ledger-what"><strong>{ &record.key }</strong></span>
-                <span class="mono">{ &record.place }</span>
+                <span class="mono">{ &record.location }</span>
             </button>
             { record.lost_by.map(why) }
         </li>

@@ -27,7 +27,7 @@ pub(super) struct SearchFieldProps {
 #[partitura_component::component]
 pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     let (kept, dispatch) = use_store::<KeptIndex>();
-    let (query, place) = (use_state(|| props.query.clone()), use_node_ref());
+    let (query, container) = (use_state(|| props.query.clone()), use_node_ref());
     let load = Callback::from(move |()| index::load(&dispatch));
     use_effect_with(props.takes_focus, |takes_focus| {
         if *takes_focus {
@@ -50,11 +50,16 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
         word.to_owned()
     });
     let onkeydown = {
-        let place = place.clone();
-        move |event: KeyboardEvent| place.cast().iter().for_each(|place| press(place, &event, &set_query))
+        let container = container.clone();
+        move |event: KeyboardEvent| {
+            container
+                .cast()
+                .iter()
+                .for_each(|container| press(container, &event, &set_query))
+        }
     };
     html! {
-        <div class="search" role="search" ref={place} {onkeydown}>
+        <div class="search" role="search" ref={container} {onkeydown}>
             <input
                 id={FIELD_ID}
                 type="search"
@@ -87,8 +92,8 @@ pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     }
 }
 
-fn press(place: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
-    let Ok(list) = place.query_selector_all("input, .search-hit") else {
+fn press(container: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
+    let Ok(list) = container.query_selector_all("input, .search-hit") else {
         return;
     };
     let stops: Vec<HtmlElement> = (0..list.length())
@@ -104,7 +109,7 @@ fn press(place: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
         "ArrowUp" => _ = stops[at.saturating_sub(1)].focus(),
         "Enter" if at == 0 && stops.len() > 1 => stops[1].click(),
         // Escape closes a dialog at once, instead of first clearing the field.
-        "Escape" => match place.closest("dialog") {
+        "Escape" => match container.closest("dialog") {
             Ok(Some(dialog)) => dialog.unchecked_into::<web_sys::HtmlDialogElement>().close(),
             _ => {
                 focus(FIELD_ID);

@@ -80,7 +80,7 @@ pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callba
             .on(press)
             .icon(icon)
     };
-    let place = match playback.step().filter(|_| playback.is_lesson()) {
+    let position = match playback.step().filter(|_| playback.is_lesson()) {
         Some(_) => {
             let title = match playback.control_use() {
                 Some(_) => "Your turn",
@@ -99,7 +99,7 @@ pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callba
             } else {
                 { key("step", "Next event", Msg::Intent(Intent::StepEvent), Icon::Step) }
             }
-            <p data-testid="slide-place">{ place }</p>
+            <p data-testid="slide-place">{ position }</p>
             if playback.ahead().is_some() {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook)))
                     .text("Go to the result") }

@@ -27,8 +27,8 @@ pub(super) fn Live() -> Html {
     *has_begun.borrow_mut() |= !playback.is_seeking();
     let size = size.filter(|_| *has_begun.borrow());
     use_effect_with(size.is_some(), |is_live| {
-        if let Some(place) = gloo::utils::document().get_element_by_id("live") {
-            let _ = place.toggle_attribute_with_force("data-live", *is_live);
+        if let Some(host) = gloo::utils::document().get_element_by_id("live") {
+            let _ = host.toggle_attribute_with_force("data-live", *is_live);
         }
     });
     // Pause behind *Your cluster*, where the animation would only slow down the results.

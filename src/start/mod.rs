@@ -36,7 +36,7 @@ pub fn StartPage() -> Html {
             sizing::open_without_run(&context);
         }
     });
-    let inside = |id, part| document().get_element_by_id(id).map(|place| create_portal(part, place));
+    let inside = |id, part| document().get_element_by_id(id).map(|host| create_portal(part, host));
     html! {
         <>
             { inside("search", html! { <StartSearch /> }) }

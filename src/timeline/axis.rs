@@ -12,7 +12,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
 use partitura_format::{clock_ms, clock_s, counted, grouped};
 use partitura_run::intent::Intent;
-use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
+use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place_marks, position, ticks};
 use partitura_scene::timeline::scene::TimelineScene;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -131,8 +131,8 @@ impl Axis {
     fn axis(&self, span: Micros) -> Html {
         const TICK_PX: f64 = 74.0;
         let tick = |at: Micros| {
-            let place = format!("left: {:.3}%", percent(at, span));
-            html! { <li key={at} style={place}>{ clock_s(at) }</li> }
+            let style = format!("left: {:.3}%", percent(at, span));
+            html! { <li key={at} style={style}>{ clock_s(at) }</li> }
         };
         let ticks = ticks(span, (self.width / TICK_PX) as u64);
         html! { <ol class="ticks" aria-hidden="true">{ for ticks.into_iter().map(tick) }</ol> }
@@ -146,7 +146,7 @@ impl Axis {
         }
         let mut free = f64::NEG_INFINITY;
         let station = |(index, (at, title)): (usize, &(Micros, Option<String>))| {
-            let x = (place(*at, props.shown.span_us) * self.width).max(free);
+            let x = (position(*at, props.shown.span_us) * self.width).max(free);
             free = x + STATION_PX;
             let open = index == props.step;
             let title = title.as_deref().unwrap_or("a question");

@@ -10,7 +10,7 @@ use crate::panel::events::show_causes;
 use axis::Axis;
 use partitura_engine::base::Micros;
 use partitura_lesson::ViewId;
-use partitura_scene::timeline::layout::place;
+use partitura_scene::timeline::layout::position;
 use partitura_scene::timeline::scene::TimelineScene;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -69,7 +69,7 @@ pub struct Playhead {
 impl Playhead {
     pub fn move_to(&self, now: Micros) {
         // A hundredth of a percent is less than a pixel. A slow run takes many frames to move that far.
-        let hundredths = (place(now, self.span_us.get()) * 10_000.0).round() as u32;
+        let hundredths = (position(now, self.span_us.get()) * 10_000.0).round() as u32;
         let moved = self.node.cast::<HtmlElement>().map(|node| (node, hundredths));
         if self.moved.replace(moved.clone()) != moved
             && let Some((playhead, _)) = moved

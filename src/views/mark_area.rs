@@ -2,7 +2,7 @@
 //! author picks an element to highlight, every element has an overlay, and the editor handles clicks on it.
 
 use crate::context::{Pace, use_run};
-use partitura_scene::marks::MarkPlace;
+use partitura_scene::marks::MarkBounds;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,15 +15,15 @@ pub fn mark_area(name: &str) -> Html {
 }
 
 /// Renders a highlight overlay for each named rectangle, relative to the nearest positioned ancestor.
-pub fn mark_areas(places: &[MarkPlace]) -> Html {
-    let area = |(index, (name, rect)): (usize, &MarkPlace)| {
+pub fn mark_areas(areas: &[MarkBounds]) -> Html {
+    let area = |(index, (name, rect)): (usize, &MarkBounds)| {
         // Areas with the same name are distinguished by their order.
-        let earlier = places[..index].iter().filter(|(other, _)| other == name).count();
+        let earlier = areas[..index].iter().filter(|(other, _)| other == name).count();
         let (x, y, w, h) = (rect.x, rect.y, rect.w, rect.h);
         let style = format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px");
         html! { <MarkArea key={format!("{name} {earlier}")} name={name.clone()} {style} /> }
     };
-    html! { <div data-screen-only="">{ for places.iter().enumerate().map(area) }</div> }
+    html! { <div data-screen-only="">{ for areas.iter().enumerate().map(area) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -40,12 +40,12 @@ fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     use_effect({
         let area = area.clone();
         move || {
-            let Some((viewport, place)) = area.cast().as_ref().and_then(PositionInView::measure) else {
+            let Some((viewport, position)) = area.cast().as_ref().and_then(PositionInView::measure) else {
                 return;
             };
             // Scroll only after a change, so that the user can scroll away.
-            if last.replace(Some((step, place))) != Some((step, place)) {
-                viewport.set_scroll_top(place.nearest_scroll_top(viewport.scroll_top()));
+            if last.replace(Some((step, position))) != Some((step, position)) {
+                viewport.set_scroll_top(position.nearest_scroll_top(viewport.scroll_top()));
             }
         }
     });
@@ -68,12 +68,12 @@ impl PositionInView {
         let around = |selector| area.closest(selector).ok().flatten();
         let viewport = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
         let (thing, seen) = (area.get_bounding_client_rect(), viewport.get_bounding_client_rect());
-        let place = Self {
+        let position = Self {
             top: (thing.top() - seen.top()).round() as i32 + viewport.scroll_top(),
             height: thing.height().round() as i32,
             viewport_height: viewport.client_height(),
         };
-        Some((viewport, place))
+        Some((viewport, position))
     }
 
     /// Returns the scroll offset nearest to `now` that shows the area. If the area is taller than the viewport, its top

@@ -39,8 +39,8 @@ impl Objection {
             // A setting of the simulator, or of the group's topic, cannot be set on the client.
             let is_of_the_client = |(name, _): &(&str, String)| Role::Consumer.settings().contains(name);
             let case = &risk.cases[0];
-            let is_of_a_group = matches!(case.subject, Subject::Client(place)
-                if report.cluster.clients.iter().nth(place).is_some_and(|one| one.settings.role == Role::Consumer));
+            let is_of_a_group = matches!(case.subject, Subject::Client(index)
+                if report.cluster.clients.iter().nth(index).is_some_and(|one| one.settings.role == Role::Consumer));
             let advice = match risk.rule.remark {
                 Some(remark) if is_of_a_group && !case.change.settings.iter().all(is_of_the_client) => {
                     format!("This concerns {whom}. {remark}")

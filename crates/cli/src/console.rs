@@ -209,7 +209,7 @@ impl rustyline::completion::Completer for Tab {
     fn complete(&self, line: &str, cursor: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<String>)> {
         let console = self.0.borrow();
         let completion = console.terminal.complete(&line[..cursor], console.run.world());
-        let start = line[..cursor].rfind([' ', ',', '/']).map_or(0, |place| place + 1);
+        let start = line[..cursor].rfind([' ', ',', '/']).map_or(0, |index| index + 1);
         let only = || vec![completion.line[start..].to_owned()];
         Ok((
             start,

@@ -154,7 +154,7 @@ fn formulas(size: &ClusterSize) -> String {
 
 fn whiteboard(size: &ClusterSize) -> String {
     let steps = size.whiteboard().into_iter().zip(1..);
-    let steps = steps.map(|(step, place)| format!("  {place}. {}\n     “{}”", step.write, step.say));
+    let steps = steps.map(|(step, number)| format!("  {number}. {}\n     “{}”", step.write, step.say));
     format!("{}\n\n{}", section("On a whiteboard", steps), WhiteboardStep::ADVICE)
 }
 

@@ -33,11 +33,14 @@ impl ArrowKey {
         })
     }
 
-    /// Returns the index of the rectangle in `places` that gets the focus when the key is pressed on `from`. `None` if
-    /// there is none in that direction.
-    pub fn next(self, from: Rect, places: impl Iterator<Item = Rect>) -> Option<usize> {
-        let cost = |(index, place): (usize, Rect)| {
-            let (dx, dy) = (place.centre().x - from.centre().x, place.centre().y - from.centre().y);
+    /// Returns the index of the rectangle in `candidates` that gets the focus when the key is pressed on `from`. `None`
+    /// if there is none in that direction.
+    pub fn next(self, from: Rect, candidates: impl Iterator<Item = Rect>) -> Option<usize> {
+        let cost = |(index, candidate): (usize, Rect)| {
+            let (dx, dy) = (
+                candidate.centre().x - from.centre().x,
+                candidate.centre().y - from.centre().y,
+            );
             let (ahead, aside) = match self {
                 Self::Up => (-dy, dx),
                 Self::Down => (dy, dx),
@@ -47,7 +50,10 @@ impl ArrowKey {
             let is_to_the_end = matches!(self, Self::Home | Self::End);
             (ahead > 1.0).then(|| (if is_to_the_end { -ahead } else { ahead } + 3.0 * aside.abs(), index))
         };
-        let nearest = places.enumerate().filter_map(cost).min_by(|a, b| a.0.total_cmp(&b.0));
+        let nearest = candidates
+            .enumerate()
+            .filter_map(cost)
+            .min_by(|a, b| a.0.total_cmp(&b.0));
         nearest.map(|(_, index)| index)
     }
 }

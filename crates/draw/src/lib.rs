@@ -19,7 +19,7 @@ mod shape;
 mod sprites;
 mod svg;
 pub mod symbols;
-mod tag_places;
+mod tag_layout;
 mod theme;
 mod tile;
 
@@ -36,6 +36,6 @@ pub use path::PathData;
 pub use shape::{Layer, Outline, Shape};
 pub use sprites::Sprites;
 pub use svg::{Still, escaped, svg_elements, svg_file};
-pub use tag_places::{TAG_HEIGHT, TagPlaces};
+pub use tag_layout::{TAG_HEIGHT, TagLayout};
 pub use theme::Theme;
 pub use tile::{Peg, PegForm, READ_OPACITY, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};

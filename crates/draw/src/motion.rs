@@ -149,9 +149,9 @@ mod tests {
 
     fn place(motion: &mut Motion, now_ms: f64, is_still: bool, to: f64) -> f64 {
         motion.at(now_ms, is_still, true).begin((800.0, 600.0), 0, 1.0);
-        let place = motion.ease("lane", "y", to);
+        let position = motion.ease("lane", "y", to);
         motion.end();
-        place
+        position
     }
 
     #[test]

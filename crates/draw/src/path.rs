@@ -40,16 +40,16 @@ impl PathData {
 
     /// Creates a polyline through `points`, which are relative to `centre` and in units of `size`.
     pub fn metric(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
-        let place = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
-        Self::lines(&points.iter().map(place).collect::<Vec<_>>())
+        let position = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
+        Self::lines(&points.iter().map(position).collect::<Vec<_>>())
     }
 
     /// Creates several polylines inside `rect`. Their points are given as fractions of its width and height.
     pub fn within(rect: Rect, lines: &[&[(f64, f64)]]) -> Self {
-        let place = |(x, y): &(f64, f64)| (rect.x + x * rect.w, rect.y + y * rect.h);
+        let position = |(x, y): &(f64, f64)| (rect.x + x * rect.w, rect.y + y * rect.h);
         let mut path = Self::default();
         for line in lines {
-            path.add_lines(&line.iter().map(place).collect::<Vec<_>>());
+            path.add_lines(&line.iter().map(position).collect::<Vec<_>>());
         }
         path
     }

@@ -195,13 +195,13 @@ impl Sprite {
             (self.at, reach) = (next, reach - distance);
             self.way.pop_front();
         }
-        let place = self.tile.rect.centre();
-        let distance = self.at.distance(place);
+        let target = self.tile.rect.centre();
+        let distance = self.at.distance(target);
         let step = reach.min(distance * ms / SOFT_MS);
         self.at = if distance - step < 0.4 {
-            place
+            target
         } else {
-            between(self.at, place, step / distance)
+            between(self.at, target, step / distance)
         };
     }
 }

@@ -138,10 +138,10 @@ fn the_records_of_several_writers_stay_apart_and_keep_their_keys_together() {
     );
     assert_eq!(mail.reads().out_of_order, 0);
     assert!(invoices.iter().all(|one| one.subject.starts_with(&one.key)));
-    let mut places: Vec<(&str, usize)> = invoices.iter().map(|one| (one.key.as_str(), one.partition)).collect();
-    places.sort_unstable();
-    places.dedup();
-    assert_eq!(places.len(), 2);
+    let mut positions: Vec<(&str, usize)> = invoices.iter().map(|one| (one.key.as_str(), one.partition)).collect();
+    positions.sort_unstable();
+    positions.dedup();
+    assert_eq!(positions.len(), 2);
 }
 
 #[test]

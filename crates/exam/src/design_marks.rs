@@ -37,7 +37,7 @@ impl DesignMarks {
             names
                 .iter()
                 .position(|name| *name == word)
-                .map_or(word.to_owned(), |place| place.to_string())
+                .map_or(word.to_owned(), |index| index.to_string())
         };
         Ok(Self {
             verdicts: examination.verdicts(),

@@ -22,7 +22,7 @@ impl Work {
         let found = self
             .guesses
             .iter()
-            .find(|(id, place, _)| id == lesson && *place == step);
+            .find(|(id, index, _)| id == lesson && *index == step);
         found.map(|(.., given)| *given)
     }
 

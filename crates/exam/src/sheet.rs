@@ -43,7 +43,7 @@ pub struct MarkColumn {
     /// The id of the column's lesson or challenge.
     pub part: &'static str,
     /// The index of the column's lesson step or requirement.
-    pub place: usize,
+    pub index: usize,
     pub kind: ColumnKind,
     /// The column's heading.
     pub title: String,
@@ -94,7 +94,7 @@ impl MarkColumn {
             Mark::Right => "right".to_owned(),
             Mark::Guess(wrong) => format!("guessed: {}", wrong.as_deref().unwrap_or("the right answer")),
             Mark::Wrong(given) => format!("wrong: {given}"),
-            Mark::Failed(marks) => format!("wrong: {}", marks.verdicts[self.place].sentence()),
+            Mark::Failed(marks) => format!("wrong: {}", marks.verdicts[self.index].sentence()),
         }
     }
 
@@ -105,7 +105,7 @@ impl MarkColumn {
         let like = |one: &Mark| {
             let is_like = |other: &&Mark| match (one, other) {
                 (Mark::Failed(one), Mark::Failed(other)) => {
-                    one.verdicts[self.place].hint == other.verdicts[self.place].hint
+                    one.verdicts[self.index].hint == other.verdicts[self.index].hint
                 }
                 _ => one == *other,
             };
@@ -122,7 +122,7 @@ impl MarkColumn {
             Some(mark @ Mark::Failed(marks)) => format!(
                 " The most common mistake ({}), for example: {}",
                 like(mark),
-                marks.verdicts[self.place].sentence()
+                marks.verdicts[self.index].sentence()
             ),
             _ => String::new(),
         };
@@ -159,10 +159,10 @@ impl MarkSheet {
     }
 
     fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
-        for (place, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
+        for (index, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
             let Some(ask) = &step.ask else { continue };
             let mark = |given: Given| {
-                let verdict = Guess::solved(place, given, *solution).verdict(ask)?;
+                let verdict = Guess::solved(index, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {
                     Mark::Guess(None)
                 } else {
@@ -172,10 +172,10 @@ impl MarkSheet {
             let marks = marking
                 .hand_ins
                 .iter()
-                .map(|one| one.work.guess(part, place).and_then(mark).unwrap_or(Mark::Missing));
+                .map(|one| one.work.guess(part, index).and_then(mark).unwrap_or(Mark::Missing));
             self.columns.push(MarkColumn {
                 part,
-                place,
+                index,
                 kind: ColumnKind::Question,
                 title: ask.question.to_string(),
                 marks: marks.collect(),
@@ -186,21 +186,21 @@ impl MarkSheet {
     fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
         let played: Vec<_> = marking.hand_ins.iter().map(|one| marking.marks_of(one, part)).collect();
         let titles = challenge.demands.iter().map(|demand| demand.title.as_str());
-        for (place, title) in titles.chain(["No objections"]).enumerate() {
+        for (index, title) in titles.chain(["No objections"]).enumerate() {
             let marks = marking.hand_ins.iter().zip(&played).map(|(one, played)| match played {
-                Some(Ok(marks)) if place == marks.verdicts.len() => match listed(&marks.objections) {
+                Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
                     objections if objections.is_empty() => Mark::Right,
                     objections => Mark::Wrong(objections),
                 },
-                Some(Ok(marks)) if marks.verdicts[place].state == DemandState::Met => Mark::Right,
+                Some(Ok(marks)) if marks.verdicts[index].state == DemandState::Met => Mark::Right,
                 Some(Ok(marks)) => Mark::Failed(marks.clone()),
                 None if one.work.design(part).is_some() => Mark::Waiting,
                 None | Some(Err(_)) => Mark::Missing,
             });
             self.columns.push(MarkColumn {
                 part,
-                place,
-                kind: if place < challenge.demands.len() {
+                index,
+                kind: if index < challenge.demands.len() {
                     ColumnKind::Demand
                 } else {
                     ColumnKind::Objections

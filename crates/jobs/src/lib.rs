@@ -209,7 +209,7 @@ fn check_lesson(file: &str) -> Vec<(usize, usize, String)> {
             scenario.until_us = 0;
             let failures = scenario.verify().err().unwrap_or_default().into_iter();
             failures
-                .map(|f| (f.place.line, f.place.column, f.wrong.to_string()))
+                .map(|f| (f.location.line, f.location.column, f.wrong.to_string()))
                 .collect()
         }
     }

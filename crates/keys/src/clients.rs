@@ -38,27 +38,27 @@ impl ClientPlacement {
 /// Groups all clients by the partition that they choose for a key. Java's partition comes first, then the others in
 /// ascending order, then the clients that choose none.
 #[must_use]
-pub fn places(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
-    let mut places: Vec<ClientPlacement> = Vec::new();
+pub fn client_placements(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
+    let mut placements: Vec<ClientPlacement> = Vec::new();
     for client in Client::all() {
         let partition = client.partitioner().partition(key, partitions);
-        match places.iter_mut().find(|place| place.partition == partition) {
-            Some(place) => place.clients.push(client),
-            None => places.push(ClientPlacement {
+        match placements.iter_mut().find(|placement| placement.partition == partition) {
+            Some(placement) => placement.clients.push(client),
+            None => placements.push(ClientPlacement {
                 partition,
                 is_javas: false,
                 clients: vec![client],
             }),
         }
     }
-    for place in &mut places {
-        place.is_javas = place.clients.iter().any(|client| client.is_java());
+    for placement in &mut placements {
+        placement.is_javas = placement.clients.iter().any(|client| client.is_java());
     }
-    sort_by_key(&mut places, |place| {
-        let partition = place.partition;
-        (!place.is_javas, partition.is_none(), partition)
+    sort_by_key(&mut placements, |placement| {
+        let partition = placement.partition;
+        (!placement.is_javas, partition.is_none(), partition)
     });
-    for ClientPlacement { partition, clients, .. } in &mut places {
+    for ClientPlacement { partition, clients, .. } in &mut placements {
         sort_by_key(clients, |client| {
             let is_as_java = client.agreement_with_java() == Some(HashAgreement::Always);
             let partitioner = client.partitioner();
@@ -66,7 +66,7 @@ pub fn places(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
             (!client.is_java(), !is_as_java, partitioner.by_key.hash(), without_key)
         });
     }
-    places
+    placements
 }
 
 /// The keys that two clients put on different partitions.
@@ -89,8 +89,8 @@ pub struct Disagreement {
 pub fn disagreement(keys: &Keys, partitions: u32, one: ClientHash, other: ClientHash) -> Disagreement {
     let mut apart = Disagreement::default();
     for at in keys.ids().filter(|_| partitions > 0) {
-        let place = |client: ClientHash| client.partition(&keys.bytes(at), partitions);
-        if place(one).is_none_or(|partition| place(other) != Some(partition)) {
+        let partition_of = |client: ClientHash| client.partition(&keys.bytes(at), partitions);
+        if partition_of(one).is_none_or(|partition| partition_of(other) != Some(partition)) {
             let Tally { rows, weight } = keys.tally(at);
             apart.keys += 1;
             apart.tally.rows += rows;
@@ -122,30 +122,30 @@ mod tests {
 
     #[test]
     fn clients_are_grouped_by_partition_and_javas_comes_first() {
-        let places = places(b"user-2", 6);
-        let partitions: Vec<Option<u32>> = places.iter().map(|place| place.partition).collect();
+        let placements = client_placements(b"user-2", 6);
+        let partitions: Vec<Option<u32>> = placements.iter().map(|placement| placement.partition).collect();
         assert_eq!(partitions, [Some(2), Some(0), Some(1), Some(3), Some(4), Some(5), None]);
-        assert!(places[0].clients[0].is_java());
-        let at_4: Vec<&str> = places[4].clients.iter().map(|client| client.library.name).collect();
+        assert!(placements[0].clients[0].is_java());
+        let at_4: Vec<&str> = placements[4].clients.iter().map(|client| client.library.name).collect();
         assert!(
             at_4.contains(&"@platformatic/kafka") && at_4.contains(&"confluent-kafka"),
             "{at_4:?}"
         );
-        let all: usize = places.iter().map(|place| place.clients.len()).sum();
+        let all: usize = placements.iter().map(|placement| placement.clients.len()).sum();
         assert_eq!(all, Client::all().count());
     }
 
     #[test]
     fn a_place_describes_how_a_client_chooses_it() {
         let how = |key: &str, name: &str| {
-            let places = places(key.as_bytes(), 6);
-            let mut all = places
+            let placements = client_placements(key.as_bytes(), 6);
+            let mut all = placements
                 .iter()
-                .flat_map(|place| place.clients.iter().map(move |client| (place, *client)));
-            let (place, client) = all
+                .flat_map(|placement| placement.clients.iter().map(move |client| (placement, *client)));
+            let (placement, client) = all
                 .find(|(_, client)| client.library.name == name && client.is_default())
                 .expect("it is one");
-            place.how(client, 6)
+            placement.how(client, 6)
         };
         assert_eq!(how("user-1", "confluent-kafka"), "CRC-32: here by luck");
         assert_eq!(how("user-2", "confluent-kafka"), "CRC-32");
@@ -161,8 +161,14 @@ mod tests {
 
     #[test]
     fn without_partitions_a_key_has_no_place() {
-        let places = places(b"user-1", 0);
-        assert_eq!(places.iter().map(|place| place.partition).collect::<Vec<_>>(), [None]);
+        let placements = client_placements(b"user-1", 0);
+        assert_eq!(
+            placements
+                .iter()
+                .map(|placement| placement.partition)
+                .collect::<Vec<_>>(),
+            [None]
+        );
     }
 
     #[test]

@@ -17,6 +17,7 @@ mod detect;
 mod distinct;
 mod import;
 mod key_encoding;
+mod key_partitions;
 mod keys;
 mod layout;
 mod moved;
@@ -24,7 +25,6 @@ mod one_topic;
 mod partitioner;
 mod pattern;
 mod placed;
-mod places;
 mod salt;
 mod schema_id;
 mod schema_ids;
@@ -34,7 +34,7 @@ mod stand_in;
 mod workload;
 
 pub use charset::{Charset, is_text};
-pub use clients::{ClientPlacement, Disagreement, disagreement, places};
+pub use clients::{ClientPlacement, Disagreement, client_placements, disagreement};
 pub use cut_key::check_binary_keys;
 pub use detect::{Doubt, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
 pub use import::{
@@ -42,6 +42,7 @@ pub use import::{
     TimeSpan,
 };
 pub use key_encoding::KeyEncoding;
+pub use key_partitions::{KeyPartitions, MAX_PARTITIONS};
 pub use keys::{KeyAt, Keys, ONE, Tally, Weight};
 pub use layout::{DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
@@ -52,7 +53,6 @@ pub use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement
 pub use partitura_engine::setup::MAX_KEY_BYTES;
 pub use pattern::{FieldKind, Pattern};
 pub use placed::{Placed, PlacedBy, placed};
-pub use places::{KeyPartitions, MAX_PARTITIONS};
 pub use salt::{SaltWhich, Salted, salted};
 pub use schema_id::{about_schema_id, schema_id};
 pub use schema_ids::schema_ids;

@@ -77,12 +77,12 @@ impl Keys {
     /// The keys that move when the number of partitions changes from `from` to `to`, in the order of their first rows.
     pub fn moves(&self, from: u32, to: u32) -> impl Iterator<Item = Move> + '_ {
         let keys = self.ids().filter(move |_| from > 0 && to > 0);
-        let places = keys.map(move |key| Move {
+        let moves = keys.map(move |key| Move {
             key,
             from: self.partition(key, from),
             to: self.partition(key, to),
         });
-        places.filter(|place| place.from != place.to)
+        moves.filter(|key_move| key_move.from != key_move.to)
     }
 }
 

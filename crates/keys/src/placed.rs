@@ -1,8 +1,8 @@
 //! Infers which client's partitioner assigned the records of a file to their partitions.
 
 use crate::distinct::distinct;
+use crate::key_partitions::{KeyPartitions, MAX_PARTITIONS};
 use crate::keys::{KeyAt, Keys};
-use crate::places::{KeyPartitions, MAX_PARTITIONS};
 use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 use tiny_sort::stable::sort_by_key;
@@ -103,9 +103,9 @@ type Seen<'a> = (Cow<'a, [u8]>, Vec<u32>);
 /// Infers the partitioner that matches the partitions of the keys; `None` if the file has no partitions. `asked` is the
 /// partition count that the user entered. It is ignored if the file has a higher partition.
 #[must_use]
-pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option<Placed> {
-    let highest = places.highest()?;
-    let seen = |key: KeyAt| -> Seen<'_> { (keys.bytes(key), places.of(key).collect()) };
+pub fn placed(keys: &Keys, key_partitions: &KeyPartitions, asked: Option<u32>) -> Option<Placed> {
+    let highest = key_partitions.highest()?;
+    let seen = |key: KeyAt| -> Seen<'_> { (keys.bytes(key), key_partitions.of(key).collect()) };
     let seen: Vec<Seen<'_>> = keys
         .ids()
         .map(seen)
@@ -218,7 +218,7 @@ fn is_no_chance(n: u32, keys: usize, tried: usize) -> bool {
 /// Finds two mappings that together explain all partitions of all keys: two clients, or one client before and after
 /// partitions were added.
 fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Option<(u32, PlacedBy)> {
-    let places = |client: ClientHash, n: u32| -> Vec<Option<u32>> {
+    let partitions_by = |client: ClientHash, n: u32| -> Vec<Option<u32>> {
         seen.iter().map(|(key, _)| client.partition(key, n)).collect()
     };
     let explain = |one: &[Option<u32>], other: &[Option<u32>]| {
@@ -241,7 +241,10 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
         .take(3)
         .filter(|n| is_no_chance(**n / 2, seen.len(), 1000))
     {
-        let by_client: Vec<_> = clients.iter().map(|client| (*client, places(*client, *n))).collect();
+        let by_client: Vec<_> = clients
+            .iter()
+            .map(|client| (*client, partitions_by(*client, *n)))
+            .collect();
         for (index, (one, of_one)) in by_client.iter().enumerate() {
             if let Some((other, _)) = by_client[index + 1..]
                 .iter()
@@ -250,7 +253,7 @@ fn two_rules(seen: &[Seen<'_>], numbers: &[u32], clients: &[ClientHash]) -> Opti
                 return Some((*n, PlacedBy::TwoClients(*one, *other)));
             }
             let mut before = [1, 2].into_iter().chain(USUAL).filter(|before| before < n);
-            if let Some(before) = before.find(|before| explain(&places(*one, *before), of_one)) {
+            if let Some(before) = before.find(|before| explain(&partitions_by(*one, *before), of_one)) {
                 return Some((*n, PlacedBy::BeforeAndAfter(*one, before)));
             }
         }
@@ -267,13 +270,13 @@ mod tests {
     fn of(count: usize, asked: Option<u32>, place: impl Fn(usize, &[u8]) -> Vec<Option<u32>>) -> Placed {
         let names: Vec<String> = (0..count).map(|i| format!("cart-{i}")).collect();
         let keys = Keys::weighted(names.iter().map(|name| (name.as_str(), ONE)));
-        let mut places = KeyPartitions::default();
+        let mut partitions = KeyPartitions::default();
         for key in keys.ids() {
             for partition in place(key as usize, &keys.bytes(key)).into_iter().flatten() {
-                places.note(Some(key), partition, 1);
+                partitions.note(Some(key), partition, 1);
             }
         }
-        placed(&keys, &places, asked).unwrap()
+        placed(&keys, &partitions, asked).unwrap()
     }
 
     #[test]

@@ -50,7 +50,7 @@ pub(crate) fn stand_in(text: &str, key: &[u8], is_free: impl Fn(&str) -> bool) -
 
 /// Writes a number as four letters.
 fn letters(number: u32) -> [u8; 4] {
-    [0, 1, 2, 3].map(|place| b'a' + (number / 26_u32.pow(place) % 26) as u8)
+    [0, 1, 2, 3].map(|position| b'a' + (number / 26_u32.pow(position) % 26) as u8)
 }
 
 /// Reverses the last steps of the hash: returns the state that leads to this hash.

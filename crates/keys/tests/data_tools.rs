@@ -51,7 +51,7 @@ fn the_recognised_partitioner_reproduces_the_real_load() {
     for run in with_rule {
         let context = format!("{}: {}", run.tool, run.settings);
         let mut import = import(&run);
-        let placed = placed(&import.keys, &import.places, Some(run.partitions));
+        let placed = placed(&import.keys, &import.key_partitions, Some(run.partitions));
         let named = ClientHash::ALL
             .into_iter()
             .find(|hash| Some(hash.key_hash().name()) == run.rule.as_deref());
@@ -63,7 +63,7 @@ fn the_recognised_partitioner_reproduces_the_real_load() {
             "{context}"
         );
         import.keys.set_partitioner(partitioner.hash);
-        let in_file = import.places.shares(&import.keys, run.partitions);
+        let in_file = import.key_partitions.shares(&import.keys, run.partitions);
         assert_eq!(Some(shares(&import.keys, run.partitions)), in_file, "{context}");
     }
 }
@@ -72,7 +72,7 @@ fn the_recognised_partitioner_reproduces_the_real_load() {
 fn no_partitioner_is_recognised_where_none_fits() {
     for run in runs().into_iter().filter(|run| run.rule.is_none()) {
         let import = import(&run);
-        let placed = placed(&import.keys, &import.places, Some(run.partitions)).unwrap();
+        let placed = placed(&import.keys, &import.key_partitions, Some(run.partitions)).unwrap();
         assert_eq!(placed.client(), None, "{}: {}", run.tool, run.settings);
     }
 }

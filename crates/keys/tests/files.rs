@@ -54,7 +54,7 @@ fn each_file_has_the_expected_result() {
             assert_eq!(import.rate_permille(), Some((rate * 1000.0).round() as u64), "{name}");
         }
         if let Some(rule) = answer["placed_by"].as_str() {
-            let placed = placed(&import.keys, &import.places, Some(6));
+            let placed = placed(&import.keys, &import.key_partitions, Some(6));
             assert_eq!(
                 placed.as_ref().and_then(Placed::client).map(ClientHash::name),
                 Some(rule),
@@ -74,7 +74,7 @@ fn files_of_javas_producer_match_javas_rule() {
         "quoted.csv",
     ] {
         let import = read(&file(name)).1;
-        let placed = placed(&import.keys, &import.places, None).unwrap();
+        let placed = placed(&import.keys, &import.key_partitions, None).unwrap();
         assert_eq!(
             (placed.partitions, placed.client()),
             (6, Some(ClientHash::Java)),

@@ -21,8 +21,8 @@ fn told(import: &Import) -> String {
         .keys
         .ids()
         .map(|at| {
-            let places: Vec<u32> = import.places.of(at).collect();
-            (import.keys.key(at), import.keys.tally(at), places)
+            let partitions: Vec<u32> = import.key_partitions.of(at).collect();
+            (import.keys.key(at), import.keys.tally(at), partitions)
         })
         .collect();
     let lines = [import.rows, import.blank_lines, import.notices, import.more_lines];

@@ -20,21 +20,21 @@ fn records(name: impl Fn(usize) -> String) -> Vec<Record> {
     keys.extend([None; 6]);
     let mut offsets = [0; 6];
     (0..40)
-        .map(|place| {
+        .map(|index| {
             // 27 and 40 have no common factor, so each place is used once.
-            let key = keys[place * 27 % 40].map(&name);
+            let key = keys[index * 27 % 40].map(&name);
             let partition = match &key {
                 Some(key) => partitura_keys::ClientHash::Java.partition(key.as_bytes(), 6).unwrap(),
-                None => place as u32 % 5,
+                None => index as u32 % 5,
             };
             offsets[partition as usize] += 1;
             Record {
                 key,
                 partition,
                 offset: offsets[partition as usize] - 1,
-                at_ms: 1_765_900_000_000 + 250 * place as u64,
-                headers: if place % 3 == 0 {
-                    vec![("trace", format!("t{place}")), ("app", "shop".to_owned())]
+                at_ms: 1_765_900_000_000 + 250 * index as u64,
+                headers: if index % 3 == 0 {
+                    vec![("trace", format!("t{index}")), ("app", "shop".to_owned())]
                 } else {
                     vec![]
                 },
@@ -43,10 +43,10 @@ fn records(name: impl Fn(usize) -> String) -> Vec<Record> {
         .collect()
 }
 
-fn json(place: usize) -> String {
+fn json(index: usize) -> String {
     format!(
-        r#"{{"total":{place},"items":["x, y","z | a :: b => c"],"ok":{}}}"#,
-        place.is_multiple_of(2)
+        r#"{{"total":{index},"items":["x, y","z | a :: b => c"],"ok":{}}}"#,
+        index.is_multiple_of(2)
     )
 }
 
@@ -91,7 +91,7 @@ fn check(what: &str, text: &str, name: impl Fn(usize) -> String, has_times: bool
         assert_eq!(import.rate_permille(), Some(4000), "{}", context());
     }
     if has_partitions {
-        let placed = placed(&import.keys, &import.places, None).unwrap_or_else(|| panic!("{}", context()));
+        let placed = placed(&import.keys, &import.key_partitions, None).unwrap_or_else(|| panic!("{}", context()));
         assert_eq!(placed.client(), Some(partitura_keys::ClientHash::Java), "{}", context());
     }
 }
@@ -188,7 +188,7 @@ fn the_console_consumers_fields_are_read_in_any_combination() {
             ..PLAIN
         };
         let with_json = console.write(&records, json);
-        let with_text = console.write(&records, |place| format!("order {place}\tfor {}", place % 7));
+        let with_text = console.write(&records, |index| format!("order {index}\tfor {}", index % 7));
         for text in [with_json, with_text] {
             check(
                 &format!("{console:?}"),
@@ -480,24 +480,24 @@ fn text_values_of_kcat_are_read() {
         "%k [%p]\n",
     ] {
         let what = format!("kcat -f {format:?}");
-        let text = kcat(format, &records, "NULL", |place| {
-            format!("order {place} of {}", place % 7)
+        let text = kcat(format, &records, "NULL", |index| {
+            format!("order {index} of {}", index % 7)
         });
         check(&what, &text, cart, format.contains("%T"), format.contains("%p"));
     }
 }
 
 /// A record as a JSON object, with the field names of a tool. A missing key is null, or the field is missing.
-fn object(record: &Record, place: usize, names: [&str; 5], null: bool, space: &str) -> String {
+fn object(record: &Record, index: usize, names: [&str; 5], null: bool, space: &str) -> String {
     let [key, value, partition, offset, time] = names;
     let mut fields = vec![
-        format!("\"{value}\":{}", serde_json::to_string(&json(place)).unwrap()),
+        format!("\"{value}\":{}", serde_json::to_string(&json(index)).unwrap()),
         format!("\"{partition}\":{}", record.partition),
         format!("\"{offset}\":{}", record.offset),
         format!("\"{time}\":{}", record.at_ms),
     ];
     match &record.key {
-        Some(text) => fields.insert(place % 2, format!("\"{key}\":{}", serde_json::to_string(text).unwrap())),
+        Some(text) => fields.insert(index % 2, format!("\"{key}\":{}", serde_json::to_string(text).unwrap())),
         None if null => fields.push(format!("\"{key}\":null")),
         None => {}
     }

@@ -19,7 +19,7 @@ pub struct Ask {
     pub hint: Option<Text>,
     pub answers: Answers,
     /// Position of the question in the file.
-    pub place: FilePosition,
+    pub location: FilePosition,
 }
 
 /// The two kinds of answers.
@@ -128,14 +128,14 @@ impl Ask {
             }
             _ => {
                 let message = "a question has either choices or a number";
-                Err(faults.add(table.place().error(message.to_owned())))
+                Err(faults.add(table.position().error(message.to_owned())))
             }
         };
         Ok(Self {
             question: question?,
             hint: hint.transpose()?,
             answers: answers?,
-            place: table.place(),
+            location: table.position(),
         })
     }
 
@@ -244,7 +244,7 @@ pub(crate) fn own(checkpoint: Checkpoint, step: usize, faults: &mut Faults) -> R
     match checkpoint.since {
         Some(since) if since != step => {
             let message = format!("a question, a figure or a control counts from its own step: since = {step}");
-            Err(faults.add(checkpoint.place.error(message)))
+            Err(faults.add(checkpoint.location.error(message)))
         }
         _ => Ok(checkpoint),
     }

@@ -60,7 +60,7 @@ fn read_basis(table: &mut Table, glossary: &Glossary, faults: &mut Faults) -> Re
         }
         _ => {
             let message = "a line of rests_on has one of played, assumed, or measured together with on";
-            return Err(faults.add(table.place().error(message.to_owned())));
+            return Err(faults.add(table.position().error(message.to_owned())));
         }
     };
     let text = glossary.paragraph(&text, faults)?;

@@ -13,14 +13,14 @@ include!(concat!(env!("OUT_DIR"), "/index.rs"));
 /// pages need the same scenario many times.
 static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];
 
-fn place_of(id: &str) -> Option<usize> {
+fn index_of(id: &str) -> Option<usize> {
     BUILT_IN.iter().position(|(known, _)| *known == id)
 }
 
 /// Returns the question of a built-in scenario, or its title if it has no question. `None` for an unknown id.
 #[must_use]
 pub fn question_of(id: &str) -> Option<&'static str> {
-    place_of(id).map(|index| QUESTIONS[index])
+    index_of(id).map(|index| QUESTIONS[index])
 }
 
 impl Scenario {
@@ -31,7 +31,7 @@ impl Scenario {
     /// Never, unless its file was broken when this was compiled; a test reads all of them.
     #[must_use]
     pub fn built_in(id: &str) -> Option<Self> {
-        let Some(index) = place_of(id) else {
+        let Some(index) = index_of(id) else {
             return crate::challenge::built_in(id);
         };
         let file = BUILT_IN[index].1;
@@ -50,7 +50,7 @@ impl Scenario {
     #[must_use]
     pub fn take_in(id: &str, file: &str) -> bool {
         let read = Self::parse(file).ok().filter(|scenario| scenario.id == id);
-        match (place_of(id), read) {
+        match (index_of(id), read) {
             (Some(index), Some(scenario)) => {
                 READ[index].get_or_init(|| scenario);
                 true

@@ -29,7 +29,7 @@ pub struct Checkpoint {
     /// Maximum value.
     pub at_most: Option<u64>,
     /// Position of the checkpoint in the file.
-    pub place: FilePosition,
+    pub location: FilePosition,
 }
 
 impl Checkpoint {
@@ -41,8 +41,10 @@ impl Checkpoint {
         let fields: Vec<&'static str> = Self::MEASURE.into_iter().chain(Self::BOUNDS).collect();
         table.only(&fields, faults);
         let measure = Self::read_fields(table, step, known, faults);
-        let place = table.get("observe").map_or_else(|| table.place(), |name| name.place());
-        let (at_least, at_most) = Self::read_bounds(table, place, faults)?;
+        let location = table
+            .get("observe")
+            .map_or_else(|| table.position(), |name| name.position());
+        let (at_least, at_most) = Self::read_bounds(table, location, faults)?;
         Ok(Self {
             at_least,
             at_most,
@@ -62,7 +64,9 @@ impl Checkpoint {
     }
 
     pub(crate) fn read_fields(table: &Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
-        let place = table.get("observe").map_or_else(|| table.place(), |name| name.place());
+        let location = table
+            .get("observe")
+            .map_or_else(|| table.position(), |name| name.position());
         let known = known.within(table, faults);
         let observe = table.read("observe", faults, |name| {
             Measure::named(name.text()?).map_err(|message| name.error(message))
@@ -85,7 +89,7 @@ impl Checkpoint {
             && !observe.allows(table.get("partition").is_some(), table.get("key").is_some())
             && !["partition", "key"].iter().any(|name| table.misnamed(name).is_some())
         {
-            faults.add(place.error(format!("{} is asked {}", observe.name, of_what(observe.of))));
+            faults.add(location.error(format!("{} is asked {}", observe.name, of_what(observe.of))));
         }
         Ok(Self {
             observe: observe?,
@@ -95,14 +99,14 @@ impl Checkpoint {
             since: since?,
             at_least: None,
             at_most: None,
-            place,
+            location,
         })
     }
 
     /// Reads the bounds: `equals`, or `at_least`, `at_most` or both.
     fn read_bounds(
         table: &Table,
-        place: FilePosition,
+        location: FilePosition,
         faults: &mut Faults,
     ) -> Result<(Option<u64>, Option<u64>), Told> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
@@ -113,11 +117,11 @@ impl Checkpoint {
         });
         let (equals, at_least, at_most) = (equals?, at_least?, at_most?);
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
-            return Err(faults.add(place.error(NEEDS_BOUNDS.to_owned())));
+            return Err(faults.add(location.error(NEEDS_BOUNDS.to_owned())));
         }
         if at_least.zip(at_most).is_some_and(|(least, most)| least > most) {
             let message = "at_least is above at_most: that is never true";
-            return Err(faults.add(place.error(message.to_owned())));
+            return Err(faults.add(location.error(message.to_owned())));
         }
         Ok((at_least.or(equals), at_most.or(equals)))
     }

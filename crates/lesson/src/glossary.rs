@@ -92,12 +92,12 @@ impl Glossary {
         let fields = table.fields();
         if fields.len() > Self::MAX_TERMS {
             let message = format!("there are more than {} terms", Self::MAX_TERMS);
-            faults.add(table.place().error(message));
+            faults.add(table.position().error(message));
         }
         let is_replaced = |known: &str| fields.iter().any(|value| value.name().eq_ignore_ascii_case(known));
         self.terms.retain(|(known, _)| !is_replaced(known));
         // Names are read first, because an explanation may refer to a later term.
-        let mut places = Vec::new();
+        let mut entries = Vec::new();
         for value in fields.iter().take(Self::MAX_TERMS) {
             let term = value.name().to_ascii_lowercase();
             if self.entry(&term).is_some() {
@@ -108,10 +108,10 @@ impl Glossary {
                 let message = format!("a term must be 1 to {} bytes, without space around", Self::LONGEST_TERM);
                 faults.add(value.name_error(message));
             }
-            places.push((self.terms.len(), value));
+            entries.push((self.terms.len(), value));
             self.terms.push((term, Text::default()));
         }
-        for (index, value) in places {
+        for (index, value) in entries {
             if let Ok(text) = self.paragraph(value, faults) {
                 self.terms[index].1 = text;
             }

@@ -17,7 +17,7 @@ pub struct ShownEvent {
     /// Caption above the picture after the event has happened. `None` if the event needs no explanation.
     pub caption: Option<String>,
     /// Position of the event in the file.
-    pub place: FilePosition,
+    pub location: FilePosition,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl ShownEvent {
             return Ok(Self {
                 what: faults.take(what(item))?,
                 caption: None,
-                place: item.place(),
+                location: item.position(),
             });
         }
         let mut table = faults.take(item.table("a shown event"))?;
@@ -70,7 +70,7 @@ impl ShownEvent {
         Ok(Self {
             what: event?,
             caption: caption?,
-            place: item.place(),
+            location: item.position(),
         })
     }
 

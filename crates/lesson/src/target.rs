@@ -124,7 +124,11 @@ impl<'a> Known<'a> {
             (Some(topic), Some(name)) if !self.doubts.cover(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
                 if group.is_some() && selection.find(self.setup).1 != group {
-                    faults.add(table.place().error(format!("the group {name} does not read {topic}")));
+                    faults.add(
+                        table
+                            .position()
+                            .error(format!("the group {name} does not read {topic}")),
+                    );
                 }
             }
             _ => {}

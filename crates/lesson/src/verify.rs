@@ -30,7 +30,7 @@ pub struct Failure {
     /// Title of the step or the variant.
     pub title: String,
     /// Position of the check in the file.
-    pub place: FilePosition,
+    pub location: FilePosition,
     /// Description of the failure.
     pub wrong: FailureKind,
 }
@@ -59,7 +59,7 @@ impl fmt::Display for Failure {
         let part = self
             .step
             .map_or_else(|| "variant".to_owned(), |step| format!("step {step}"));
-        write!(f, "{}: {part} \"{}\": {}", self.place, self.title, self.wrong)
+        write!(f, "{}: {part} \"{}\": {}", self.location, self.title, self.wrong)
     }
 }
 
@@ -104,17 +104,17 @@ impl Scenario {
             world.run_until(step.at_us);
             let later = self.steps[number - 1..].iter().flat_map(|step| &step.checkpoints);
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
-            before.extend(from_here.map(|checkpoint| (checkpoint.place, checkpoint.observe(&world))));
+            before.extend(from_here.map(|checkpoint| (checkpoint.location, checkpoint.observe(&world))));
             let seen = values(&step.checkpoints, &world, &before);
             // Play the clip on a clone of the world if it lasts beyond the start of the next step.
             let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
             let mut copy = (step.until_us() > next_us).then(|| world.clone());
             let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
             let wrong = broken(&seen).into_iter().chain(watched);
-            failures.extend(wrong.map(|(place, wrong)| Failure {
+            failures.extend(wrong.map(|(location, wrong)| Failure {
                 step: Some(number),
                 title: step.title.clone(),
-                place,
+                location,
                 wrong,
             }));
             steps.push(seen);
@@ -145,10 +145,10 @@ impl Variant {
         let mut world = World::new(&self.setup);
         world.run_until(self.at_us);
         let seen = values(&self.checkpoints, &world, &[]);
-        failures.extend(broken(&seen).into_iter().map(|(place, wrong)| Failure {
+        failures.extend(broken(&seen).into_iter().map(|(location, wrong)| Failure {
             step: None,
             title: self.title.clone(),
-            place,
+            location,
             wrong,
         }));
         seen
@@ -158,7 +158,7 @@ impl Variant {
 /// Returns the checkpoints with their current values. `before` has the start values, by position in the file.
 fn values(checkpoints: &[Checkpoint], world: &World, before: &[(FilePosition, u64)]) -> Vec<(Checkpoint, u64)> {
     let seen = checkpoints.iter().map(|checkpoint| {
-        let start = before.iter().find(|(place, _)| *place == checkpoint.place);
+        let start = before.iter().find(|(location, _)| *location == checkpoint.location);
         let value = checkpoint
             .observe(world)
             .saturating_sub(start.map_or(0, |(_, value)| *value));
@@ -171,7 +171,7 @@ fn values(checkpoints: &[Checkpoint], world: &World, before: &[(FilePosition, u6
 fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(FilePosition, FailureKind)> {
     let broken = seen.iter().filter(|(checkpoint, value)| !checkpoint.holds(*value));
     let wrong =
-        broken.map(|(checkpoint, value)| (checkpoint.place, FailureKind::Checkpoint(checkpoint.clone(), *value)));
+        broken.map(|(checkpoint, value)| (checkpoint.location, FailureKind::Checkpoint(checkpoint.clone(), *value)));
     wrong.collect()
 }
 
@@ -207,7 +207,7 @@ impl Step {
         if let (Some(ask), Some(before)) = (&self.ask, before) {
             let right = ask.solutions(&before, world).len();
             if right != 1 {
-                wrong.push((ask.place, FailureKind::RightChoices(right)));
+                wrong.push((ask.location, FailureKind::RightChoices(right)));
             }
         }
         if times.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
@@ -216,7 +216,7 @@ impl Step {
         let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
         wrong.extend(unseen.map(|(shown, (at_us, _))| {
             let (event, clip) = (shown.to_string(), self.at_us..self.until_us());
-            (shown.place, FailureKind::NotShown { event, at_us, clip })
+            (shown.location, FailureKind::NotShown { event, at_us, clip })
         }));
         wrong
     }

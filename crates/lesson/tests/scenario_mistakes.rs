@@ -322,7 +322,7 @@ fn syntax_errors_are_reported_line_by_line_with_a_note_that_the_rest_is_unchecke
 
 #[test]
 fn syntax_errors_have_a_position() {
-    for (from, to, place) in [
+    for (from, to, location) in [
         ("id = \"small\"", "id = \"small", "2:"),
         ("[settings]", "[settings", "7:"),
         ("brokers = 1", "brokers = 1\nbrokers = 2", "9:1: "),
@@ -333,7 +333,7 @@ fn syntax_errors_have_a_position() {
         ),
     ] {
         let message = damaged(from, to);
-        assert!(message.starts_with(place), "{message}");
+        assert!(message.starts_with(location), "{message}");
     }
 }
 

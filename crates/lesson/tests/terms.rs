@@ -103,18 +103,18 @@ fn unexplained_terms(path: &[&str]) -> Vec<String> {
     let glossary = Glossary::built_in();
     let mut unknown: Vec<&str> = glossary.iter().map(|(term, _)| term).collect();
     let mut wrong = Vec::new();
-    let mut check = |place: &str, texts: Vec<String>, unknown: &[&str]| {
+    let mut check = |location: &str, texts: Vec<String>, unknown: &[&str]| {
         let is_used = |name: &str| texts.iter().any(|text| uses(text, name));
         let used = unknown
             .iter()
             .filter(|term| is_used(term) || glossary.synonyms(term).any(is_used));
-        wrong.extend(used.map(|term| format!("{place}: {term}")));
+        wrong.extend(used.map(|term| format!("{location}: {term}")));
     };
     for id in path {
         let lesson = Scenario::built_in(id).unwrap();
         for (number, step) in (1..).zip(&lesson.steps) {
-            let place = format!("{id}:{number}");
-            check(&place, before_the_text(step), &unknown);
+            let location = format!("{id}:{number}");
+            check(&location, before_the_text(step), &unknown);
             let marked = || {
                 step.paragraphs
                     .iter()
@@ -122,7 +122,7 @@ fn unexplained_terms(path: &[&str]) -> Vec<String> {
                     .map(|term| glossary.main_term(term))
             };
             unknown.retain(|term| Glossary::moment_of(term) != Some((id, number)) || marked().all(|own| own != *term));
-            check(&place, with_the_text(step), &unknown);
+            check(&location, with_the_text(step), &unknown);
         }
         check(id, lesson.remember.iter().map(prose).collect(), &unknown);
     }

@@ -51,7 +51,7 @@ impl Plan {
 mod tests {
     use super::*;
     use crate::Run;
-    use crate::link::PagePlace;
+    use crate::link::LinkedPage;
     use crate::symptom::Symptoms;
     use partitura_engine::observe::{Measure, Readings};
     use partitura_engine::sim::Selection;
@@ -116,7 +116,7 @@ mod tests {
             false,
         );
         let reread = |playback: &Playback| {
-            let (link, problems) = Link::parse(&PagePlace::default().link(playback).to_fragment().unwrap());
+            let (link, problems) = Link::parse(&LinkedPage::default().link(playback).to_fragment().unwrap());
             assert_eq!(problems, []);
             link.selection
         };

@@ -180,9 +180,9 @@ impl JournalReader {
         let Some(frame) = framed.and_then(|(length, rest)| rest.get(..u32::from_le_bytes(*length) as usize)) else {
             return Ok(None);
         };
-        let place = self.position + *from as u64;
+        let position = self.position + *from as u64;
         *from += 4 + frame.len();
-        let damaged = |_| format!("the journal is damaged at byte {place}, or is of another version of Partitura");
+        let damaged = |_| format!("the journal is damaged at byte {position}, or is of another version of Partitura");
         postcard::from_bytes(frame).map(Some).map_err(damaged)
     }
 

@@ -12,7 +12,7 @@ use partitura_lesson::practice::PathId;
 use partitura_lesson::{EMPTY, ViewId};
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
-use partitura_run::link::{Link, Origin, PagePlace, Task};
+use partitura_run::link::{Link, LinkedPage, Origin, Task};
 use partitura_run::playback::{Answer, Playback};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
@@ -208,14 +208,14 @@ impl PageState {
 
     /// The link of this moment.
     pub fn link(&self) -> Link {
-        self.place().link(&self.playback)
+        self.link_state().link(&self.playback)
     }
 
     /// Returns the page state that a link stores besides the run, such as the open view and the selected key.
-    pub fn place(&self) -> PagePlace {
+    pub fn link_state(&self) -> LinkedPage {
         let layout = &self.layout;
         let (key, encoding) = layout.key.clone().unwrap_or_default();
-        PagePlace {
+        LinkedPage {
             origin: self.origin.clone(),
             view_id: Some(layout.view),
             key: match layout.view {
@@ -225,7 +225,7 @@ impl PageState {
             },
             encoding,
             path: layout.path,
-            ..PagePlace::default()
+            ..LinkedPage::default()
         }
     }
 

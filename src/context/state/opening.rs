@@ -9,7 +9,7 @@ use partitura_exam::ClassPage;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::PathId;
 use partitura_run::RecordName;
-use partitura_run::link::{Origin, PagePlace};
+use partitura_run::link::{LinkedPage, Origin};
 use partitura_run::playback::Playback;
 use std::rc::Rc;
 
@@ -30,7 +30,7 @@ impl PageState {
         let is_embedded = address::is_embedded();
         let mut page = Self {
             playback: opened.playback.unwrap_or_else(address::live),
-            origin: opened.place.origin.clone(),
+            origin: opened.link_state.origin.clone(),
             layout: PageLayout {
                 is_at_start,
                 site_page: address::site_page(),
@@ -46,20 +46,20 @@ impl PageState {
             message: None,
         };
         page.arrange_for_run();
-        page.go_to(opened.place);
+        page.go_to(opened.link_state);
         (page, opened.problems)
     }
 
     /// Shows the run that a link has opened. If `playback` is `None`, the previous run stays, and its link is restored
     /// to the address bar.
-    pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, mut place: PagePlace) {
+    pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, mut link_state: LinkedPage) {
         self.layout.is_at_start = false;
         self.is_touched = playback.is_none();
         match playback {
-            Some(playback) => self.replace(playback, place.origin.clone()),
-            None => place.view_id = place.view_id.or(Some(self.layout.view)),
+            Some(playback) => self.replace(playback, link_state.origin.clone()),
+            None => link_state.view_id = link_state.view_id.or(Some(self.layout.view)),
         }
-        self.go_to(place);
+        self.go_to(link_state);
     }
 
     /// Shows the run of a file or of a draft. This closes the editor.
@@ -71,18 +71,18 @@ impl PageState {
             .filter(|_| self.is_challenge() && origin.scenario == *self.playback.run().scenario());
         self.replace(playback, Some(origin));
         (self.layout.is_at_start, self.is_touched) = (false, true);
-        self.go_to(PagePlace {
+        self.go_to(LinkedPage {
             path,
-            ..PagePlace::default()
+            ..LinkedPage::default()
         });
     }
 
     /// Shows the run of a server, in the view that is open.
     pub fn open_live(&mut self, playback: Playback) {
         self.replace(playback, None);
-        self.go_to(PagePlace {
+        self.go_to(LinkedPage {
             view_id: Some(self.layout.view),
-            ..PagePlace::default()
+            ..LinkedPage::default()
         });
         (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Result, is_narrower(TWO_PANELS_PX));
     }
@@ -150,24 +150,26 @@ impl PageState {
         }
     }
 
-    fn go_to(&mut self, place: PagePlace) {
-        let led_view = match place.is_moment {
+    fn go_to(&mut self, link_state: LinkedPage) {
+        let led_view = match link_state.is_moment {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),
         };
-        let view = (place.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
+        let view = (link_state.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
         let layout = &mut self.layout;
         (layout.view, layout.is_view_led) = (view, view == led_view);
-        (layout.record, layout.path) = (None, place.path);
+        (layout.record, layout.path) = (None, link_state.path);
         match view {
-            ViewId::Retries => layout.record = RecordName::parse(&place.key).ok(),
-            ViewId::Keys | ViewId::Flow if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),
+            ViewId::Retries => layout.record = RecordName::parse(&link_state.key).ok(),
+            ViewId::Keys | ViewId::Flow if !link_state.key.is_empty() => {
+                layout.key = Some((link_state.key, link_state.encoding))
+            }
             _ => {}
         }
         if self.layout.is_view_led && self.layout.record.is_none() {
             self.follow_record();
         }
-        self.choose_mode(place.is_moment, place.view_id.is_some());
+        self.choose_mode(link_state.is_moment, link_state.view_id.is_some());
         self.follow_class();
     }
 

@@ -97,11 +97,11 @@ fn view(shown: &Shown) -> Html {
 fn narrow(shown: &Shown) -> Html {
     let subjects = shown.subjects.clone();
     let on_change = shown.on_about.reform(move |event: Event| {
-        let place: Option<usize> = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
-        place.and_then(|place| subjects.get(place)).map(|(key, _)| *key)
+        let index: Option<usize> = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
+        index.and_then(|index| subjects.get(index)).map(|(key, _)| *key)
     });
-    let option = |(place, (key, text)): (usize, &(KeyId, String))| {
-        html! { <option value={place.to_string()} selected={shown.about == Some(*key)}>{ text.clone() }</option> }
+    let option = |(index, (key, text)): (usize, &(KeyId, String))| {
+        html! { <option value={index.to_string()} selected={shown.about == Some(*key)}>{ text.clone() }</option> }
     };
     html! {
         <select class="field narrow" aria-label="Records shown" data-testid="read-about" onchange={on_change}>

@@ -290,19 +290,19 @@ struct TrialProps {
 fn Trials(props: &TrialProps) -> Html {
     let chosen = use_state(|| (0, props.trials.clone()));
     // A new list of trials resets the choice to the first one.
-    let place = if chosen.1 == props.trials { chosen.0 } else { 0 };
-    let Some(trial) = props.trials.get(place).cloned() else {
+    let chosen_index = if chosen.1 == props.trials { chosen.0 } else { 0 };
+    let Some(trial) = props.trials.get(chosen_index).cloned() else {
         return Html::default();
     };
     let on_change = {
         let (chosen, trials) = (chosen.clone(), props.trials.clone());
         Callback::from(move |event: Event| {
-            let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            chosen.set((usize::try_from(place).unwrap_or(0), trials.clone()));
+            let chosen_index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            chosen.set((usize::try_from(chosen_index).unwrap_or(0), trials.clone()));
         })
     };
     let option =
-        |(index, trial): (usize, &Trial)| html! { <option selected={index == place}>{ &trial.title }</option> };
+        |(index, trial): (usize, &Trial)| html! { <option selected={index == chosen_index}>{ &trial.title }</option> };
     let (beside, about) = (trial.clone(), trial.about.clone());
     let on_try = props.on_try.reform(move |_| trial.clone());
     let on_beside = props.on_beside.reform(move |_| beside.clone());
@@ -360,7 +360,7 @@ fn record(row: &LedgerRow, on_why: &Callback<EventId>) -> Html {
                     <strong>{ &row.subject }</strong>
                     if let Some(value) = &row.value { { " " }{ value } }
                 </span>
-                <span class="mono">{ &row.place }{ " · " }{ clock_ms(row.at_us) }</span>
+                <span class="mono">{ &row.location }{ " · " }{ clock_ms(row.at_us) }</span>
             </button>
         </li>
     }

@@ -336,9 +336,9 @@ fn bring_near() -> bool {
     let Some(panel) = row.closest(".panel-body").ok().flatten() else {
         return false;
     };
-    let (row, place) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());
-    if row.top() < place.top() || row.bottom() > place.bottom() {
-        let to = row.top() - place.top() + f64::from(panel.scroll_top()) - place.height() / 3.0;
+    let (row, bounds) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    if row.top() < bounds.top() || row.bottom() > bounds.bottom() {
+        let to = row.top() - bounds.top() + f64::from(panel.scroll_top()) - bounds.height() / 3.0;
         panel.set_scroll_top(to.max(0.0) as i32);
     }
     true

@@ -8,7 +8,7 @@ use partitura_format::shortened;
 use partitura_run::Side;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::scale::{Scale, WAY};
-use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, place_of};
+use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, index_of};
 use partitura_scene::panel::settings::Values;
 use std::rc::Rc;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
@@ -72,13 +72,13 @@ impl Component for SettingRow {
         let Some(select) = self.select.cast::<HtmlSelectElement>() else {
             return;
         };
-        let is_selected = |place: &u32| {
+        let is_selected = |index: &u32| {
             select
-                .item(*place)
+                .item(*index)
                 .is_some_and(|option| option.has_attribute("selected"))
         };
-        if let Some(place) = (0..select.length()).find(is_selected) {
-            select.set_selected_index(place.cast_signed());
+        if let Some(index) = (0..select.length()).find(is_selected) {
+            select.set_selected_index(index.cast_signed());
         }
     }
 
@@ -201,15 +201,17 @@ impl SettingRow {
         (shown, wrong): (&str, bool),
         line: &dyn Fn(Html) -> Html,
     ) -> Html {
-        let place = place_of(shown, forms);
-        let filled_in = forms[place].0.contains([':', ',']);
+        let chosen_index = index_of(shown, forms);
+        let filled_in = forms[chosen_index].0.contains([':', ',']);
         let on_change = ctx.link().callback(move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let form = usize::try_from(chosen).ok().and_then(|place| forms.get(place));
+            let form = usize::try_from(chosen)
+                .ok()
+                .and_then(|chosen_index| forms.get(chosen_index));
             SettingRowMsg::Commit(form.map_or("", |(form, _)| *form).to_owned())
         });
         let option = |(index, (_, label)): (usize, &(&str, &'static str))| {
-            html! { <option selected={index == place}>{ *label }</option> }
+            html! { <option selected={index == chosen_index}>{ *label }</option> }
         };
         html! {
             <>
@@ -258,16 +260,16 @@ impl SettingRow {
     }
 
     fn slider(&self, ctx: &Context<Self>, scale: Scale, value: u64, write: fn(u64) -> String) -> Html {
-        let place = move |event: &HtmlInputElement| {
-            let place = event.value_as_number();
-            write(scale.value(if place.is_finite() && place > 0.0 {
-                place as u32
+        let slider_value = move |event: &HtmlInputElement| {
+            let slider_value = event.value_as_number();
+            write(scale.value(if slider_value.is_finite() && slider_value > 0.0 {
+                slider_value as u32
             } else {
                 0
             }))
         };
         let link = ctx.link();
-        let at = scale.place(value);
+        let at = scale.position(value);
         html! {
             <input
                 type="range"
@@ -278,8 +280,8 @@ impl SettingRow {
                 aria-label={ctx.props().setting.label()}
                 aria-valuetext={write(value)}
                 style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(WAY))}
-                oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(place(&event.target_unchecked_into())))}
-                onchange={link.callback(move |event: Event| SettingRowMsg::Commit(place(&event.target_unchecked_into())))}
+                oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(slider_value(&event.target_unchecked_into())))}
+                onchange={link.callback(move |event: Event| SettingRowMsg::Commit(slider_value(&event.target_unchecked_into())))}
             />
         }
     }

@@ -65,8 +65,8 @@ pub(super) fn AfterDesign(
                 </p>
             </>
         },
-        (Loaded::Ready(runs), MockStage::FollowUp(place)) if place < runs.follow_ups.len() && !interview.is_over() => {
-            follow_up(&context, interview, &runs.follow_ups, place)
+        (Loaded::Ready(runs), MockStage::FollowUp(index)) if index < runs.follow_ups.len() && !interview.is_over() => {
+            follow_up(&context, interview, &runs.follow_ups, index)
         }
         (Loaded::Ready(runs), _) => MockReport::new(interview, &runs, &progress.bank)
             .map(|report| report::view(&context, interview, &runs, &report, *is_own))

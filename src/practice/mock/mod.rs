@@ -63,7 +63,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         return html! { <main>{ problem("This interview has a challenge that this version does not know.") }{ new }</main> };
     };
     let (is_over, progress) = (interview.is_over(), progress.clone());
-    let place = match interview.stage {
+    let stage_name = match interview.stage {
         MockStage::Requirements => "Requirements".to_owned(),
         MockStage::Estimate => "Estimate".to_owned(),
         MockStage::Design => "Design".to_owned(),
@@ -71,7 +71,7 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
         MockStage::Questions | MockStage::Report => format!("Closing question {}", interview.points.len() + 1),
     };
     let head = html! {
-        <div class="practice-about"><p>{ format!("{place} · {}", interview.level.name()) }</p><MockClock /></div>
+        <div class="practice-about"><p>{ format!("{stage_name} · {}", interview.level.name()) }</p><MockClock /></div>
     };
     let body = match interview.stage {
         _ if is_over => html! {

@@ -20,7 +20,7 @@ pub(super) fn choose(context: &RunContext, side: Side, choice: Choice) {
     let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
     let drawing = context.dispatch::<ShownDrawings>().get().of(side);
     let drawing = drawing.filter(|_| is_plain && board::is_open(&context.read()));
-    let Some(part) = drawing.and_then(|drawing| Some(drawing.board_places.iter().find(is_inside)?.0.clone())) else {
+    let Some(part) = drawing.and_then(|drawing| Some(drawing.board_bounds.iter().find(is_inside)?.0.clone())) else {
         return carry_out(context, side, choice);
     };
     let on_faults = target.map(|_| context.callback(move |context, ()| carry_out(context, side, choice.clone())));

@@ -99,8 +99,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
                         {summary}
                     />
                 }
-                { mark_areas(&shown.pointed.places(&drawing.targets)) }
-                if board::is_open(&page) { <BoardMarks places={drawing.board_places.clone()} /> }
+                { mark_areas(&shown.pointed.needed_bounds(&drawing.targets)) }
+                if board::is_open(&page) { <BoardMarks part_bounds={drawing.board_bounds.clone()} /> }
             </div>
         }
     })

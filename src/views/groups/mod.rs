@@ -186,11 +186,14 @@ fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec
     let cells = |row: &Vec<String>| row.iter().map(TableCell::new).collect();
     let mut rows: Vec<Vec<TableCell>> = printed.rows.iter().map(cells).collect();
     // Insert the time lag next to the tool's own `LAG` column.
-    if let Some((lags, place)) = lags.zip(printed.columns.iter().position(|column| *column == "LAG")) {
+    if let Some((lags, lag_column)) = lags.zip(printed.columns.iter().position(|column| *column == "LAG")) {
         let about = "Age of the oldest record that is not committed. Kafka's tool does not show it";
-        head.insert(place + 1, TableCell::heading("lag in time").class("ours").title(about));
+        head.insert(
+            lag_column + 1,
+            TableCell::heading("lag in time").class("ours").title(about),
+        );
         for (row, lag) in rows.iter_mut().zip(lags) {
-            row.insert(place + 1, TableCell::new(lag).class("ours"));
+            row.insert(lag_column + 1, TableCell::new(lag).class("ours"));
         }
     }
     html! {

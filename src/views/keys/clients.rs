@@ -5,7 +5,7 @@ use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
-use partitura_scene::views::keys::clients::{self, ClientRow, PlaceRow};
+use partitura_scene::views::keys::clients::{self, ClientPartitionRow, ClientRow};
 use web_sys::HtmlInputElement;
 use yew::{Context, Html, InputEvent, TargetCast, html};
 
@@ -36,7 +36,7 @@ impl Explorer {
                     oninput={ctx.link().callback(find)}
                 />
                 if rows.is_empty() { <p class="empty">{ "No client found." }</p> }
-                <div data-testid="keys-places">{ for rows.iter().map(|row| place(row, is_open)) }</div>
+                <div data-testid="keys-places">{ for rows.iter().map(|row| partition_row(row, is_open)) }</div>
                 { one_topic_part(n) }
                 { one_group_part() }
             </section>
@@ -44,13 +44,13 @@ impl Explorer {
     }
 }
 
-fn place(row: &PlaceRow, is_open: bool) -> Html {
+fn partition_row(row: &ClientPartitionRow, is_open: bool) -> Html {
     let class = if row.is_javas { "keys-place" } else { "keys-place other" };
     html! {
-        <details key={row.place.clone()} {class} open={is_open}>
+        <details key={row.partition.clone()} {class} open={is_open}>
             <summary>
                 { sign(Icon::Chevron) }
-                <b class="mono">{ &row.place }</b>
+                <b class="mono">{ &row.partition }</b>
                 <span>
                     { &row.who }
                     if row.is_javas { <small>{ "where Java’s client puts it" }</small> }

@@ -79,7 +79,7 @@ pub(super) struct Own {
 
 impl Own {
     fn new(import: Import, layout: Layout, chosen: Option<ClientHash>) -> Self {
-        let placed = placed(&import.keys, &import.places, None);
+        let placed = placed(&import.keys, &import.key_partitions, None);
         let mut own = Self {
             told: Vec::new(),
             writers: use_own::writers(&import, placed.as_ref()),
@@ -106,13 +106,13 @@ impl Own {
     /// bars are computed. If no partitioner explains the file, a higher `n` only adds empty partitions, because
     /// computed bars would hide the hot one.
     fn in_file(&self, n: u32) -> Option<&KeyPartitions> {
-        let places = &self.import.places;
+        let partitions = &self.import.key_partitions;
         let is_shown = match self.partitioner.source {
             PartitionerSource::Chosen => false,
             PartitionerSource::Recognised => self.partitions() == Some(n),
-            PartitionerSource::Assumed => places.highest().is_some_and(|highest| highest < n),
+            PartitionerSource::Assumed => partitions.highest().is_some_and(|highest| highest < n),
         };
-        is_shown.then_some(places)
+        is_shown.then_some(partitions)
     }
 }
 

@@ -97,7 +97,7 @@ impl Explorer {
     fn layout(&self, ctx: &Context<Self>, own: &Own) -> Html {
         let layout = &own.layout;
         let fields: &[FieldGuess] = self.guess.as_ref().map_or(&[], |guess| &guess.fields);
-        let format = place_of(&layout.format);
+        let format = format_index(&layout.format);
         let on_format = ctx.link().callback(|event: Event| {
             let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let chosen = FORMATS.get(index.max(0) as usize).map(|(format, _)| format.clone());
@@ -202,7 +202,7 @@ impl Explorer {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
             ExplorerMsg::Partitioner(ClientHash::ALL.into_iter().find(|hash| hash.name() == name))
         });
-        let automatic = if own.import.places.is_empty() {
+        let automatic = if own.import.key_partitions.is_empty() {
             "not known: Java’s"
         } else {
             "as in the file"
@@ -328,7 +328,7 @@ fn format_names() -> impl Iterator<Item = &'static str> {
     FORMATS.iter().map(|(_, name)| *name).chain([OF_A_TOOL])
 }
 
-fn place_of(format: &Format) -> usize {
+fn format_index(format: &Format) -> usize {
     let is_same = |known: &Format| match (known, format) {
         (Format::Json(_), Format::Json(_)) => true,
         _ => known == format,

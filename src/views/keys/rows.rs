@@ -185,7 +185,7 @@ impl Explorer {
     pub(super) fn has_metrics(&self) -> bool {
         self.own
             .as_ref()
-            .is_some_and(|own| !own.import.keys.is_empty() || !own.import.places.is_empty())
+            .is_some_and(|own| !own.import.keys.is_empty() || !own.import.key_partitions.is_empty())
     }
 
     fn metrics_part(&self, ctx: &Context<Self>) -> Html {

@@ -115,5 +115,5 @@ fn shown_name(one: &TopicColumn) -> String {
         ColumnKind::Tier(_) => one.topic.rfind("-retry-"),
         ColumnKind::DeadLetters => one.topic.rfind("-dlq"),
     };
-    format!("…{}", ending.map_or("", |place| &one.topic[place..]))
+    format!("…{}", ending.map_or("", |start| &one.topic[start..]))
 }

@@ -10,7 +10,7 @@ use partitura_engine::sim::Command;
 use partitura_format::clock_ms;
 use partitura_run::RecordName;
 use partitura_run::intent::Intent;
-use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordPlace};
+use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordLocation};
 use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
@@ -50,7 +50,7 @@ pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callb
             test_id="journey"
         >
             if let Some(followed) = followed {
-                <ol class="journey">{ for followed.places.iter().map(|one| place(one, on)) }</ol>
+                <ol class="journey">{ for followed.locations.iter().map(|one| topic_visit(one, on)) }</ol>
                 { headers(followed) }
             } else {
                 <p class="empty">{ "It has not failed yet, or its history was dropped." }</p>
@@ -73,14 +73,14 @@ fn buttons(followed: Option<&Followed>, on: &Callback<Msg>) -> Html {
     html! { <>{ redrive }{ close.icon(Icon::Close) }</> }
 }
 
-fn place(place: &RecordPlace, on: &Callback<Msg>) -> Html {
+fn topic_visit(visit: &RecordLocation, on: &Callback<Msg>) -> Html {
     html! {
         <li data-testid="journey-place">
             <h4>
-                <span class="mono">{ place.topic.clone() }</span>
-                { " " }<small class="mono">{ place.spot.clone() }</small>
+                <span class="mono">{ visit.topic.clone() }</span>
+                { " " }<small class="mono">{ visit.spot.clone() }</small>
             </h4>
-            <ul>{ for place.lines.iter().map(|one| line(one, on)) }</ul>
+            <ul>{ for visit.lines.iter().map(|one| line(one, on)) }</ul>
         </li>
     }
 }

@@ -112,7 +112,7 @@ pub(super) fn stands(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
 
 fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
-        <li key={stands.place.clone()} aria-label={stands.description()} data-testid="stand">
+        <li key={stands.location.clone()} aria-label={stands.description()} data-testid="stand">
             { record(&stands.tile, scene, on) }
             <span class="retries-what">
                 <strong>{ stands.what.clone() }</strong>
@@ -138,10 +138,10 @@ pub(super) fn skipped(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     }
     let row = |skipped: &SkippedRow| {
         html! {
-            <li key={format!("{} {}", skipped.place, skipped.at_us)} data-testid="skipped">
+            <li key={format!("{} {}", skipped.location, skipped.at_us)} data-testid="skipped">
                 { record(&skipped.tile, scene, on) }
                 <span class="retries-what">
-                    <span>{ &skipped.place }</span>
+                    <span>{ &skipped.location }</span>
                     <span class="mono">{ clock_ms(skipped.at_us) }</span>
                 </span>
             </li>

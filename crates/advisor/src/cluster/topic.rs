@@ -123,7 +123,7 @@ impl Topic {
         let find = |partitions: &[Partition], index| partitions.binary_search_by_key(&index, |one| one.index).ok();
         for new in &mut later {
             let is_plan = new.leader == Leader::Unknown && new.isr.is_none();
-            match find(&self.partitions, new.index).map(|place| &self.partitions[place]) {
+            match find(&self.partitions, new.index).map(|position| &self.partitions[position]) {
                 Some(old) if is_plan && old.replicas.len() != new.replicas.len() => self.replication_factor = None,
                 Some(old) => new.complete_from(old),
                 None => {}

@@ -44,7 +44,7 @@ impl<'s> Planner<'s> {
             cure.steps.push(Step::AddBrokers(new_brokers.clone()));
         }
         match subject {
-            Subject::Topic(place) => self.cure_topic(&mut cure, place, change, &new_brokers),
+            Subject::Topic(index) => self.cure_topic(&mut cure, index, change, &new_brokers),
             Subject::Controllers if let Some(minimum) = change.value(MINIMUM) => {
                 cure.steps.push(Step::ShareMinimum(minimum.to_owned()));
             }

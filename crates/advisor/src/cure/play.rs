@@ -1,7 +1,7 @@
 //! Turns the steps of a topic's remedy into the actions of a simulated run.
 
 use super::{Cure, Step};
-use crate::stage::{READY_MS, Stage, place};
+use crate::stage::{READY_MS, Stage, assign_replicas};
 use partitura_format::joined;
 use partitura_run::trial::Script;
 
@@ -36,7 +36,7 @@ impl Cure {
                         .partitions
                         .iter()
                         .map(|partition| self.replicas_after(partition.index).to_vec());
-                    place(right, &replicas.collect::<Vec<_>>());
+                    assign_replicas(right, &replicas.collect::<Vec<_>>());
                 }
                 Step::Set {
                     name,

@@ -31,7 +31,7 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     let mut indexes: Vec<u32> = behind.iter().flat_map(|member| &member.partitions).copied().collect();
     tiny_sort::stable::sort(&mut indexes);
     let (group, topic) = (load.label(), &load.topic);
-    let place = match indexes.len() {
+    let location = match indexes.len() {
         2 if load.lags.len() == 2 => format!("both partitions of {topic}"),
         all @ 3.. if all == load.lags.len() => format!("all {all} partitions of {topic}"),
         _ => format!("{} of {topic}", partitions(&indexes)),
@@ -41,12 +41,12 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
         let growth = per_second(growth);
         (
             Health::Broken,
-            format!("The lag grows in {place}, by {growth} per second in all."),
+            format!("The lag grows in {location}, by {growth} per second in all."),
         )
     } else {
         (
             Health::Warning,
-            format!("The lag in {place} is large, and does not shrink."),
+            format!("The lag in {location} is large, and does not shrink."),
         )
     };
     let (gets, does) = (per_second(worst.written), per_second(worst.committed));

@@ -92,7 +92,9 @@ impl<'s> Elections<'s> {
         // A replica that a reassignment is adding only counts once it is in sync.
         let counts_as_replica = |id: &&NodeNumber| !partition.adding.contains(id) || partition.isr.contains(id);
         PartitionOutcome {
-            leader: after.leader.map(|place| partition.replicas[usize::from(place.0)]),
+            leader: after
+                .leader
+                .map(|replica_index| partition.replicas[usize::from(replica_index.0)]),
             goes_offline: partition.leader.is_some() && after.leader.is_none(),
             starts_refusing: after.starts_refusing,
             is_unclean: after.is_unclean,

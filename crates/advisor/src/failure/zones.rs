@@ -45,16 +45,18 @@ pub fn zones(state: &ClusterState) -> Vec<Zone> {
         return Vec::new();
     }
     let mut is_partner = vec![vec![false; ids.len()]; ids.len()];
-    let mut places = Vec::new();
+    let mut broker_indexes = Vec::new();
     let described = state
         .topics
         .iter()
         .filter(|topic| topic.origin == TopicOrigin::Described);
     for partition in described.flat_map(|topic| &topic.partitions) {
-        places.clear();
-        places.extend(partition.replicas.iter().filter_map(|id| ids.binary_search(id).ok()));
-        for &one in &places {
-            places.iter().for_each(|&other| is_partner[one][other] |= one != other);
+        broker_indexes.clear();
+        broker_indexes.extend(partition.replicas.iter().filter_map(|id| ids.binary_search(id).ok()));
+        for &one in &broker_indexes {
+            broker_indexes
+                .iter()
+                .for_each(|&other| is_partner[one][other] |= one != other);
         }
     }
     let strangers = |index: usize| -> Vec<NodeNumber> {

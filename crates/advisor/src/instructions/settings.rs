@@ -62,14 +62,14 @@ pub(super) fn parts(report: &Report, subject: Subject, new: NewValue, shared: &S
             of_topics(first, shared, new)
         };
     }
-    let (earlier, from_here) = shared.steps.split_at(shared.place);
+    let (earlier, from_here) = shared.steps.split_at(shared.index);
     let (earlier, from_here) = (new_values(earlier), new_values(from_here));
     // The first step lists all settings together, because a producer may refuse to start with only some of them.
     if !earlier.is_empty() {
         return Parts::default();
     }
     let client = match subject {
-        Subject::Client(place) => report.cluster.clients.iter().nth(place),
+        Subject::Client(index) => report.cluster.clients.iter().nth(index),
         _ => None,
     };
     let Some(client) = client else {
@@ -122,7 +122,7 @@ fn offsets_replication_factor(report: &Report) -> usize {
 /// its notation.
 fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Parts {
     let (notation, topics) = (&first.settings.notation, &shared.topics);
-    let former = Former::new(first, name, &shared.steps[..shared.place]);
+    let former = Former::new(first, name, &shared.steps[..shared.index]);
     let mut parts = match notation.owner() {
         Some(owner) => {
             let (names, line) = (names(topics), |value| {

@@ -13,7 +13,7 @@ pub(super) struct SharedStep<'r> {
     /// All steps of the first remedy that contains this step.
     pub(super) steps: &'r [Step],
     /// The index of this step in `steps`.
-    pub(super) place: usize,
+    pub(super) index: usize,
     /// The topics that take this step. Empty if the step is not about a topic.
     pub(super) topics: Vec<&'r TopicState>,
     /// The partition moves of each topic, if the step adds replicas.
@@ -67,8 +67,8 @@ impl<'r> SharedStep<'r> {
         all
     }
 
-    fn new(report: &'r Report, steps: &'r [Step], place: usize) -> Self {
-        let (topic, moves) = match &steps[place] {
+    fn new(report: &'r Report, steps: &'r [Step], index: usize) -> Self {
+        let (topic, moves) = match &steps[index] {
             Step::Repair { topic } => (*topic, None),
             Step::AddReplicas { topic, moves, .. } => (Some(*topic), Some(moves.as_slice())),
             Step::Set {
@@ -79,18 +79,18 @@ impl<'r> SharedStep<'r> {
         };
         Self {
             steps,
-            place,
-            topics: Vec::from_iter(topic.map(|place| &report.state.topics[place])),
+            index,
+            topics: Vec::from_iter(topic.map(|index| &report.state.topics[index])),
             moves: Vec::from_iter(moves),
         }
     }
 
     pub(super) fn step(&self) -> &'r Step {
-        &self.steps[self.place]
+        &self.steps[self.index]
     }
 
     pub(super) fn has_replicas_next(&self) -> bool {
-        matches!(self.steps.get(self.place + 1), Some(Step::AddReplicas { .. }))
+        matches!(self.steps.get(self.index + 1), Some(Step::AddReplicas { .. }))
     }
 
     fn wording(&self, report: &'r Report) -> Wording<'r> {
@@ -118,7 +118,7 @@ impl<'r> SharedStep<'r> {
             (Step::Set { name, value, .. }, Some(pasted)) => Wording::Setting {
                 new: (name, value),
                 syntax: pasted.settings.notation.syntax,
-                former: Former::new(pasted, name, &self.steps[..self.place]),
+                former: Former::new(pasted, name, &self.steps[..self.index]),
                 is_early: self.has_replicas_next(),
             },
             (step, _) => Wording::Other(step),

@@ -136,7 +136,7 @@ fn is_console_record(line: &str) -> bool {
 fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
     let keys = &import.keys;
     let weight = |key| keys.tally(key).weight as f64 / ONE as f64;
-    let placed = placed(keys, &import.places, None);
+    let placed = placed(keys, &import.key_partitions, None);
     // SHA-1 has more bits than the summary keeps.
     let usable = placed
         .as_ref()
@@ -164,7 +164,7 @@ fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
         rows => remarks.push(format!("{rows} records without a key were left out.")),
     }
     if let Some(placed) = placed {
-        remarks.extend(import.places.sentences());
+        remarks.extend(import.key_partitions.sentences());
         remarks.extend([placed.sentence(), partitioner.sentence(keys)]);
     }
     if import.bad.total() > import.bad.shown().len() as u64 {

@@ -110,7 +110,8 @@ impl<'r> GroupRun<'r> {
         if self.diagnosis.cause == Cause::StuckPartition {
             // A stuck partition shows only if records come to it.
             let fair = shares.iter().sum::<f64>() / shares.len() as f64;
-            self.places().for_each(|place| shares[place] = shares[place].max(fair));
+            self.affected_partitions()
+                .for_each(|partition| shares[partition] = shares[partition].max(fair));
         }
         let sum: f64 = shares.iter().sum();
         self.rates = shares.iter().map(|share| total * share / sum).collect();
@@ -161,8 +162,8 @@ impl<'r> GroupRun<'r> {
     }
 
     /// Returns the simulated partition numbers of the partitions that the diagnosis is about.
-    fn places(&self) -> impl Iterator<Item = usize> {
-        (0..self.indexes.len()).filter(|place| self.diagnosis.partitions.contains(&self.indexes[*place]))
+    fn affected_partitions(&self) -> impl Iterator<Item = usize> {
+        (0..self.indexes.len()).filter(|partition| self.diagnosis.partitions.contains(&self.indexes[*partition]))
     }
 
     /// Scales a real number of partitions or consumers down to the part of the topic that is simulated.
@@ -234,7 +235,7 @@ impl<'r> GroupRun<'r> {
             return vec![("", 0.0)];
         }
         let hottest = self
-            .places()
+            .affected_partitions()
             .max_by(|one, other| self.rates[*one].total_cmp(&self.rates[*other]));
         let hottest = hottest.unwrap_or(0);
         let (index, total) = (self.indexes[hottest] as usize, self.rates.iter().sum::<f64>());
@@ -275,9 +276,9 @@ impl<'r> GroupRun<'r> {
         // Enough keys for all workers, and for all partitions that a remedy adds.
         let keys_of_each = (8 * self.needs(self.busiest_consumer())).clamp(16, 64);
         let keys_of_each = keys_of_each.min(1 << (MAX_KEYS / partitions).ilog2());
-        let (total, places): (f64, Vec<usize>) = (self.rates.iter().sum(), self.places().collect());
+        let (total, affected): (f64, Vec<usize>) = (self.rates.iter().sum(), self.affected_partitions().collect());
         let weight = |key: usize| {
-            let hot_key = if places.contains(&(key % partitions)) {
+            let hot_key = if affected.contains(&(key % partitions)) {
                 hot_key
             } else {
                 0.0
@@ -300,7 +301,7 @@ impl<'r> GroupRun<'r> {
                 script.act(READY_MS - 500, format!("slow:c1:{}", (work_ms * traffic.factor).ceil()));
             }
             Cause::StuckPartition => {
-                let records = places.iter().map(|place| format!("offset:{place}:1"));
+                let records = affected.iter().map(|partition| format!("offset:{partition}:1"));
                 script.set(Setting::POISON, joined(records, ","));
             }
             _ => {}

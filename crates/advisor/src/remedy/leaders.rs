@@ -97,7 +97,7 @@ fn even_orders(all: &[(&str, &PartitionNow)]) -> Vec<Vec<NodeNumber>> {
     let order = |(_, partition): &(&str, &PartitionNow)| {
         let mut replicas = partition.replicas.clone();
         let rank = |id: &NodeNumber| (!partition.isr.contains(id), led.get(id).copied());
-        if let Some(first) = (0..replicas.len()).min_by_key(|place| rank(&replicas[*place])) {
+        if let Some(first) = (0..replicas.len()).min_by_key(|index| rank(&replicas[*index])) {
             replicas.rotate_left(first);
             *led.entry(replicas[0]).or_default() += 1;
         }

@@ -47,11 +47,11 @@ impl Report {
             None => {}
         }
         if let Some(quorum) = &brokers.quorum {
-            let place = match quorum.combined.as_slice() {
+            let location = match quorum.combined.as_slice() {
                 [] => "apart from the brokers".to_owned(),
                 combined => format!("in {}", phrases::brokers(combined)),
             };
-            sentences.push(format!("{}, {place}.", count(quorum.size as usize, "controller")));
+            sentences.push(format!("{}, {location}.", count(quorum.size as usize, "controller")));
         }
         if brokers.has_other_declared {
             sentences.push(

@@ -4,7 +4,7 @@ use super::rule::{Check, Criterion, Harm, Rule};
 use crate::client_check::number_or_default;
 use crate::cluster::{Role, Settings};
 use crate::cure::Change;
-use crate::stage::place;
+use crate::stage::assign_replicas;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
@@ -33,7 +33,7 @@ pub(super) static RULES: [Rule; 3] = [
                 number_or_default(moment.client, Setting::PARTITIONS),
             );
             script.set(Setting::PARTITIONS, partitions);
-            place(script, &vec![moment.replicas.to_vec(); partitions as usize]);
+            assign_replicas(script, &vec![moment.replicas.to_vec(); partitions as usize]);
             script.set(Setting::CONSUMERS, 1);
             script.set(Setting::PROCESSING_MS, PROCESSING_MS);
             script.set(Setting::RATE, 50);

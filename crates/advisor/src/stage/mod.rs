@@ -153,7 +153,7 @@ impl Stage {
         script.set(Setting::RATE, 30);
         script.set(Setting::OWN_KEYS, keys_for(self.partitions.len()).join(","));
         let replicas: Vec<Vec<NodeNumber>> = self.partitions.iter().map(present::leader_first).collect();
-        place(script, &replicas);
+        assign_replicas(script, &replicas);
     }
 
     /// Adds an action, such as `crash`, for the processes of these brokers.
@@ -189,7 +189,7 @@ pub(crate) fn start_clients(script: &mut Script) {
 }
 
 /// Sets the replica assignment of a run. `replicas` lists the brokers of each partition, leader first.
-pub(crate) fn place(script: &mut Script, replicas: &[Vec<NodeNumber>]) {
+pub(crate) fn assign_replicas(script: &mut Script, replicas: &[Vec<NodeNumber>]) {
     // Kafka creates no topic whose partitions differ in replica count, so the extra replicas are added by a
     // reassignment.
     let fewest = replicas.iter().map(Vec::len).min().unwrap_or(1);

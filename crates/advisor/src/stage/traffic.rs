@@ -157,9 +157,9 @@ pub(crate) fn keys_for(partitions: usize) -> Vec<String> {
         if missing == 0 {
             break;
         }
-        let place = &mut keys[partition_for_key(key.as_bytes(), partitions as u32) as usize];
-        if place.is_empty() {
-            (*place, missing) = (key, missing - 1);
+        let slot = &mut keys[partition_for_key(key.as_bytes(), partitions as u32) as usize];
+        if slot.is_empty() {
+            (*slot, missing) = (key, missing - 1);
         }
     }
     keys

@@ -27,9 +27,9 @@ const MAX_REPLICAS: usize = u64::BITS as usize;
 impl ReplicaSet {
     /// Returns the set of the replicas of `partition` that are on `brokers`.
     pub(crate) fn new(partition: &PartitionNow, brokers: &[NodeNumber]) -> Self {
-        let place = |broker| partition.replicas.iter().position(|replica| replica == broker);
-        let places = brokers.iter().filter_map(place).filter(|place| *place < MAX_REPLICAS);
-        Self(places.fold(0, |set, place| set | 1 << place))
+        let index = |broker| partition.replicas.iter().position(|replica| replica == broker);
+        let indexes = brokers.iter().filter_map(index).filter(|index| *index < MAX_REPLICAS);
+        Self(indexes.fold(0, |set, index| set | 1 << index))
     }
 
     pub(crate) fn contains(self, replica: BrokerId) -> bool {
@@ -51,7 +51,7 @@ impl PartitionShape {
             replicas: replicas.len() as u8,
             leader: replicas
                 .position(|id| Some(*id) == partition.leader)
-                .map(|place| place as u8),
+                .map(|index| index as u8),
             isr: set(&partition.isr),
             elr: set(&partition.elr),
             adding: set(&partition.adding),

@@ -49,8 +49,8 @@ fn damaged() -> impl Strategy<Value = Vec<u8>> {
     (any::<Index>(), prop::collection::vec(change, 0..5)).prop_map(|(sample, changes)| {
         let sample = sample.get(&SAMPLES);
         let mut text = sample.clone();
-        for (place, length, sign, source) in changes {
-            let start = place.index(text.len() + 1);
+        for (index, length, sign, source) in changes {
+            let start = index.index(text.len() + 1);
             let piece = source.map_or(sign.as_bytes(), |source| &sample[source.index(sample.len())..]);
             text.splice(start..(start + length).min(text.len()), piece.iter().copied().take(40));
         }

@@ -159,7 +159,7 @@ impl PartitionHistory {
     pub(crate) fn may_have_removed(&self, offset: Offset, now: Micros) -> bool {
         let may_compact = |entry: &LogEntry| {
             let record = entry.record_at(offset);
-            record.is_some_and(|(place, _)| self.removal.may_compact(entry, place, &self.script.log, now))
+            record.is_some_and(|(index, _)| self.removal.may_compact(entry, index, &self.script.log, now))
         };
         offset < self.deleted_before || self.committed_at(offset).is_some_and(may_compact)
     }

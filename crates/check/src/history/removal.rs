@@ -134,7 +134,7 @@ impl Removal {
     pub(super) fn may_delete(&self, entry: &LogEntry, bytes_after: u64, log: &LogConfig, now: Micros) -> bool {
         let batch = &entry.batch;
         let is_old = |timestamp| log.retention.0.is_some_and(|limit| age(timestamp, now) > limit);
-        let is_gone = |place| is_old(batch.timestamp_at(place)) || self.may_compact(entry, place, log, now);
+        let is_gone = |index| is_old(batch.timestamp_at(index)) || self.may_compact(entry, index, log, now);
         let is_too_old = if batch.is_control() {
             is_old(batch.max_timestamp()) || self.is_past_horizon(entry, log, now)
         } else {

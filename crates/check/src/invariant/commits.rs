@@ -134,7 +134,7 @@ impl Commits {
     /// Whether the broker is a stale coordinator that was paused, and only now reports commits that were replicated
     /// before it was replaced. Its successor has loaded them and may have committed more since.
     fn is_late(&mut self, moment: &Moment, broker: &Broker, group: &GroupId) -> bool {
-        let Some(replica) = place_of(moment, group).and_then(|place| broker.replica(place)) else {
+        let Some(replica) = offsets_partition_of(moment, group).and_then(|partition| broker.replica(partition)) else {
             return false;
         };
         let latest = self.led_in.entry(group.clone()).or_insert(replica.leader_epoch);
@@ -231,7 +231,7 @@ fn asked(event: &Event) -> Option<(CommitRequest, Sent)> {
 }
 
 /// The group's partition of `__consumer_offsets`.
-fn place_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
+fn offsets_partition_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
     let (topic, state) = moment
         .world
         .authoritative_image()

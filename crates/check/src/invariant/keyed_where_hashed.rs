@@ -15,7 +15,7 @@ pub(super) struct Rule {
 }
 
 /// Returns the partition that the partitioner computes for a key, or `None` if it does not partition by key.
-fn place(ignores_keys: bool, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
+fn partition_for_key(ignores_keys: bool, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
     let hash = class.by_key().hash()?;
     if ignores_keys && class.is_built_in() {
         return None;
@@ -56,11 +56,12 @@ impl Invariant for Rule {
             let topic = world.authoritative_image().partitions.keys();
             let now = topic.filter(|id| id.topic == partition.topic).count();
             let now = u32::try_from(now).unwrap_or(u32::MAX).max(at_first);
-            let mut places = (at_first..=now).filter_map(|count| place(ignores_keys, &class, text, count));
+            let mut candidates =
+                (at_first..=now).filter_map(|count| partition_for_key(ignores_keys, &class, text, count));
             let mut decides = false;
-            let right = places.any(|place| {
+            let right = candidates.any(|candidate| {
                 decides = true;
-                place == u32::from(partition.index)
+                candidate == u32::from(partition.index)
             });
             if moment.applies((!decides).then_some(Waiver::Settings)) && !right {
                 let partition = world.names().partition(partition);

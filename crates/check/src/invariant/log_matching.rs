@@ -97,9 +97,9 @@ mod tests {
         let follower = patient.follower();
         let mut entries = patient.batches(follower);
         assert_eq!(patient.first_impression(), None);
-        let place = (1..entries.len() - 1).find(|n| entries[*n].batch.len() == entries[n - 1].batch.len());
-        let place = place.expect("two batches of a size");
-        entries.swap(place - 1, place);
+        let index = (1..entries.len() - 1).find(|n| entries[*n].batch.len() == entries[n - 1].batch.len());
+        let index = index.expect("two batches of a size");
+        entries.swap(index - 1, index);
         let mut log = Log::default();
         for entry in entries {
             log.append(entry.batch, entry.leader_epoch);

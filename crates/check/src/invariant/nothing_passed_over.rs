@@ -127,7 +127,7 @@ impl Invariant for Rule {
                     ..
                 } => {
                     let from = self.from.entry((event.node, subject, sequence)).or_default();
-                    from.retain(|place| *place != (partition, offset));
+                    from.retain(|origin| *origin != (partition, offset));
                 }
                 // Unfinished records are lost with the process.
                 Fact::ConsumerStarted => self.from.retain(|(node, ..), _| *node != event.node),

@@ -276,8 +276,8 @@ impl Faults<'_> {
         let wanted = usize::from(self.draw.small(1, self.setup.brokers.min(3)));
         let mut replicas = Vec::new();
         while replicas.len() < wanted {
-            let place = self.draw.below(u32::try_from(brokers.len()).unwrap_or(1));
-            replicas.push(brokers.remove(place as usize));
+            let index = self.draw.below(u32::try_from(brokers.len()).unwrap_or(1));
+            replicas.push(brokers.remove(index as usize));
         }
         Command::Reassign {
             partition: u16::try_from(self.draw.below(self.partitions.into())).unwrap_or(0),

@@ -45,11 +45,11 @@ impl Sharing {
         for _ in 0..self.draw.small(0, 6) {
             let at = self.draw.between(2_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_900);
-            let place = self.draw.small(1, sharers + setup.work_queue.workers);
-            let (node, stops) = if place <= sharers {
-                (NodeId::ShareConsumer(place), self.draw.below(3))
+            let number = self.draw.small(1, sharers + setup.work_queue.workers);
+            let (node, stops) = if number <= sharers {
+                (NodeId::ShareConsumer(number), self.draw.below(3))
             } else {
-                (NodeId::Worker(place - sharers), 0)
+                (NodeId::Worker(number - sharers), 0)
             };
             let (begins, ends) = match stops {
                 0 => (ProcessFault::Crash, ProcessFault::Start),

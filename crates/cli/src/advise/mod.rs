@@ -62,9 +62,9 @@ pub(crate) fn advise(args: &Args) -> Result<(), Failure> {
         loads.any(|load| load.group == *group && asked.is_none_or(|topic| topic.name == load.topic))
     };
     if let Some(group) = args.group.as_ref().filter(|group| !is_read(group)) {
-        let place = if asked.is_some() { " in that topic" } else { "" };
+        let in_topic = if asked.is_some() { " in that topic" } else { "" };
         return Err(Failure::BadInput(format!(
-            "the files have no offsets of the group {group}{place}"
+            "the files have no offsets of the group {group}{in_topic}"
         )));
     }
     let (text, is_unwell) = if let Some(name) = &args.compose {

@@ -2,7 +2,7 @@
 
 use super::Key;
 use partitura_keys::consumer_groups::{self, by_assignor};
-use partitura_keys::{Client, HashAgreement, OneTopic, about_schema_id, by_language, one_topic, places};
+use partitura_keys::{Client, HashAgreement, OneTopic, about_schema_id, by_language, client_placements, one_topic};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::io;
@@ -88,15 +88,15 @@ pub(super) fn table(key: &Key, partitions: u32) -> io::Result<String> {
     if let Some(id) = key.schema_id() {
         let _ = writeln!(text, "{}", about_schema_id(id));
     }
-    for place in places(&key.bytes, partitions) {
-        let _ = match place.partition {
-            Some(partition) if place.is_javas => writeln!(text, "\nP{partition}, where Java's client puts it"),
+    for group in client_placements(&key.bytes, partitions) {
+        let _ = match group.partition {
+            Some(partition) if group.is_javas => writeln!(text, "\nP{partition}, where Java's client puts it"),
             Some(partition) => writeln!(text, "\nP{partition}"),
             None => writeln!(text, "\nno partition of its own"),
         };
         let mut last = String::new();
-        for client in &place.clients {
-            let how = place.how(*client, partitions);
+        for client in &group.clients {
+            let how = group.how(*client, partitions);
             if how != last {
                 let _ = writeln!(text, "  {how}");
                 last = how;

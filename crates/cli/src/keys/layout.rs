@@ -73,9 +73,9 @@ fn encoding(text: &str) -> Result<KeyEncoding, String> {
 
 /// Parses one of two words. Returns `true` for the first one.
 fn one_of(text: &str, words: [&str; 2]) -> Result<bool, String> {
-    let place = words.iter().position(|word| *word == text);
-    place
-        .map(|place| place == 0)
+    let index = words.iter().position(|word| *word == text);
+    index
+        .map(|index| index == 0)
         .ok_or_else(|| format!("write {} or {}", words[0], words[1]))
 }
 
@@ -111,19 +111,19 @@ impl Choice {
         if let Some(name) = &self.key {
             layout.key = field(name, &guess)?;
             // A field that was guessed to have another role is now the key.
-            for place in [&mut layout.weight, &mut layout.timestamp, &mut layout.partition] {
-                place.take_if(|field| *field == layout.key);
+            for slot in [&mut layout.weight, &mut layout.timestamp, &mut layout.partition] {
+                slot.take_if(|field| *field == layout.key);
             }
         }
-        for (name, place) in [
+        for (name, slot) in [
             (&self.weight, &mut layout.weight),
             (&self.timestamp, &mut layout.timestamp),
             (&self.partition_field, &mut layout.partition),
         ] {
             match name.as_deref() {
                 None => {}
-                Some("none") => *place = None,
-                Some(name) => *place = Some(field(name, &guess)?),
+                Some("none") => *slot = None,
+                Some(name) => *slot = Some(field(name, &guess)?),
             }
         }
         let guess = if layout == guess.layout {

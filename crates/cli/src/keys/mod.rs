@@ -140,7 +140,11 @@ impl Args {
 
 pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
     let (layout, doubt, mut import) = read(args)?;
-    let placed = placed(&import.keys, &import.places, args.partitions.map(|asked| asked.now));
+    let placed = placed(
+        &import.keys,
+        &import.key_partitions,
+        args.partitions.map(|asked| asked.now),
+    );
     let partitioner = Partitioner::new(args.partitioner, placed.as_ref());
     import.keys.set_partitioner(partitioner.hash);
     let reading = reading::Reading::of(&layout, doubt.as_ref());

@@ -92,7 +92,7 @@ fn date(call: &mut Call) -> Outcome {
     let now = call.world().now();
     let (date, millis) = (clock::date(now), clock::millis(now));
     let format = call.words.iter().find_map(|word| word.strip_prefix('+'));
-    let places = [
+    let specifiers = [
         ("%F", 0..10),
         ("%T", 11..19),
         ("%Y", 0..4),
@@ -116,7 +116,7 @@ fn date(call: &mut Call) -> Outcome {
         .unwrap_or("%FT%T.%3N")
         .replace("%s", &(millis / 1_000).to_string());
     call.out(
-        &places
+        &specifiers
             .into_iter()
             .fold(text, |text, (mark, index)| text.replace(mark, &date[index])),
     );

@@ -84,7 +84,7 @@ fn dump(call: &Call, path: &str) -> Outcome {
         call.out(&format!("Log starting offset: {base}"));
     }
     let segment = |log: &Log| log.segments().iter().position(|segment| segment.base == base);
-    let Some((broker, log, place)) = found.and_then(|(broker, log)| Some((broker, log, segment(log)?))) else {
+    let Some((broker, log, segment_index)) = found.and_then(|(broker, log)| Some((broker, log, segment(log)?))) else {
         call.note(&match found {
             Some(_) => format!("ls {folder} lists the segments."),
             None => {
@@ -100,9 +100,9 @@ fn dump(call: &Call, path: &str) -> Outcome {
             .note_once(&format!("This is the replica on broker {id}, in {}.", log_dir(id)));
     }
     if ending == "log" {
-        batches(call, log, place)
+        batches(call, log, segment_index)
     } else {
-        index(call, path, log, place);
+        index(call, path, log, segment_index);
         Ok(())
     }
 }
@@ -111,10 +111,10 @@ fn millis(timestamp: Timestamp) -> i64 {
     START_MS + timestamp / 1_000
 }
 
-fn index(call: &Call, path: &str, log: &Log, place: usize) {
+fn index(call: &Call, path: &str, log: &Log, segment_index: usize) {
     let (indexes, base, is_of_time) = (
-        log.indexes(place),
-        log.segments()[place].base,
+        log.indexes(segment_index),
+        log.segments()[segment_index].base,
         path.ends_with("timeindex"),
     );
     if call.options.has("index-sanity-check") {
@@ -128,7 +128,7 @@ fn index(call: &Call, path: &str, log: &Log, place: usize) {
         indexes.offsets.iter().map(line).collect()
     };
     // The index of the active segment is a file full of zeros, and the real tool reads the first of them as an entry.
-    if lines.is_empty() && place + 1 == log.segments().len() {
+    if lines.is_empty() && segment_index + 1 == log.segments().len() {
         lines.push(if is_of_time {
             format!("timestamp: 0 offset: {base}")
         } else {

@@ -42,7 +42,7 @@ impl Cast {
     /// Translates a step of a fault scenario into the commands for this design.
     pub(super) fn commands_of(&self, step: &FaultStep, design: &Design, world: &World) -> Result<Vec<Command>, String> {
         let (setup, databases, brokers) = (&design.setup, &design.challenge.databases, &self.brokers);
-        let chosen = step.database.map_or(&databases[..], |place| &databases[place..=place]);
+        let chosen = step.database.map_or(&databases[..], |index| &databases[index..=index]);
         let writers = chosen.iter().filter_map(|database| design.writer_of(database));
         let groups: Vec<usize> = match step.database {
             Some(_) => writers.clone().collect(),

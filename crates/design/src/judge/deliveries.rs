@@ -80,7 +80,7 @@ impl Deliveries {
             match (event.fact, event.node) {
                 (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
                 | (Fact::RowCommitted { subject, sequence }, _) => {
-                    *self.place(subject, sequence) = Some(Sent {
+                    *self.sent_slot(subject, sequence) = Some(Sent {
                         at_us: event.at,
                         timestamp: event.at.cast_signed(),
                     });
@@ -108,7 +108,7 @@ impl Deliveries {
                     _,
                 ) => {
                     // A poison pill need not reach any database, so do not count it as sent.
-                    *self.place(world.dictionary().original(subject), sequence) = None;
+                    *self.sent_slot(world.dictionary().original(subject), sequence) = None;
                     self.broken = Some((subject, sequence));
                 }
                 (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
@@ -125,7 +125,7 @@ impl Deliveries {
         self.absorbed = world.trace().count();
     }
 
-    fn place(&mut self, subject: KeyId, sequence: u32) -> &mut Option<Sent> {
+    fn sent_slot(&mut self, subject: KeyId, sequence: u32) -> &mut Option<Sent> {
         grown(
             grown(&mut self.sent, subject.index()),
             sequence.saturating_sub(1) as usize,
@@ -140,7 +140,7 @@ impl Deliveries {
             return;
         };
         for (index, record) in entry.batch.records().iter().enumerate() {
-            if let Some(sent) = self.place(record.subject, record.sequence) {
+            if let Some(sent) = self.sent_slot(record.subject, record.sequence) {
                 sent.timestamp = entry.batch.timestamp_at(index);
             }
         }

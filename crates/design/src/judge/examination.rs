@@ -65,10 +65,10 @@ impl Examination {
         let left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
         // The second examiner of a seed begins at the other end of the fault scenarios, so each of them is tried early.
-        let fullest = || (0..self.waiting.len()).max_by_key(|place| left(self.waiting[*place].seed));
+        let fullest = || (0..self.waiting.len()).max_by_key(|index| left(self.waiting[*index].seed));
         let is_first = self.waiting.len() == self.runs() && !self.has_asked_more;
-        let place = own.or(is_first.then_some(0)).or_else(fullest)?;
-        let run = self.waiting.remove(place);
+        let index = own.or(is_first.then_some(0)).or_else(fullest)?;
+        let run = self.waiting.remove(index);
         if own.is_none() && !is_first {
             sort_by_key(&mut self.waiting, |other| {
                 (other.seed == run.seed).then_some(std::cmp::Reverse(other.fault_scenario))
@@ -148,7 +148,7 @@ impl Examination {
 /// Returns the indexes of the fault scenarios that some requirement names, or, if `are_demanded` is false, of those
 /// that none names.
 pub(super) fn fault_scenarios(design: &Design, are_demanded: bool) -> Vec<usize> {
-    let places = 0..design.challenge.fault_scenarios.len();
-    let is_wanted = |place: &usize| design.challenge.demands_on(*place).next().is_some() == are_demanded;
-    places.filter(is_wanted).collect()
+    let indexes = 0..design.challenge.fault_scenarios.len();
+    let is_wanted = |index: &usize| design.challenge.demands_on(*index).next().is_some() == are_demanded;
+    indexes.filter(is_wanted).collect()
 }

@@ -107,7 +107,7 @@ impl Examiner {
         };
         let demands = challenge.demands_on(run.fault_scenario);
         let findings =
-            demands.map(|(place, demand)| played.finding(Some(place), |one| demand.limits_for(one).cloned()));
+            demands.map(|(index, demand)| played.finding(Some(index), |one| demand.limits_for(one).cloned()));
         let mut findings: Vec<Finding> = findings.collect();
         if findings.is_empty() {
             findings.push(played.finding(None, |one| {

@@ -20,7 +20,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     };
     let has_broken = fault_scenarios
         .iter()
-        .any(|place| challenge.fault_scenarios[*place].has_broken_record());
+        .any(|index| challenge.fault_scenarios[*index].has_broken_record());
     let limit = |(flaw, limit): (&Flaw, &u64)| {
         let word = match flaw {
             Flaw::Late => return Some(format!("at most {} late", time_exact(*limit))),
@@ -38,7 +38,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     };
     let fault_scenarios: Vec<&str> = fault_scenarios
         .iter()
-        .map(|place| &*challenge.fault_scenarios[*place].title)
+        .map(|index| &*challenge.fault_scenarios[*index].title)
         .collect();
     let limits: Vec<String> = limits.iter().filter_map(limit).collect();
     format!("{}. {}.", fault_scenarios.join(". "), capitalised(&limits.join(", ")))

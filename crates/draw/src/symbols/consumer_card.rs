@@ -6,9 +6,9 @@ use partitura_format::percent_rounded;
 
 /// The layout of a consumer's card that fills the given rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct CardPlaces(pub Rect);
+pub struct CardLayout(pub Rect);
 
-impl CardPlaces {
+impl CardLayout {
     /// Returns the centre and radius of the consumer's ring symbol on the card.
     pub fn dial(&self) -> (Point, f64) {
         let radius = (self.0.h / 2.0 - 7.0)
@@ -73,14 +73,14 @@ impl ConsumerCard {
             (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
             (mood, symptom) => card(rect, mood == Mood::Crashed, symptom),
         };
-        let (centre, radius) = CardPlaces(rect).dial();
+        let (centre, radius) = CardLayout(rect).dial();
         shapes.extend(self.symbol.shapes(centre, radius));
         shapes
     }
 
     /// Draws the whole card. Returns its shapes, and the x of the right edge of the space that is left for records.
     pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
-        let (mut shapes, card, ink) = (self.frame(rect), CardPlaces(rect), self.symbol.ink());
+        let (mut shapes, card, ink) = (self.frame(rect), CardLayout(rect), self.symbol.ink());
         let percent = self.symbol.busy.map(|busy| {
             if busy < 0.005 {
                 "idle".to_owned()

@@ -49,13 +49,13 @@ fn tilted(centre: Point, width: f64, radians: f64) -> PathData {
     ];
     const RIM: [(f64, f64); 2] = [(-0.36, 0.41), (0.36, 0.41)];
     let (sin, cos) = radians.sin_cos();
-    let place = |(x, y): (f64, f64)| {
+    let position = |(x, y): (f64, f64)| {
         (
             centre.x + width * (x * cos - y * sin),
             centre.y + width * (x * sin + y * cos),
         )
     };
-    let mut path = PathData::lines(&POINTS.map(place)).closed();
-    path.add_lines(&RIM.map(place));
+    let mut path = PathData::lines(&POINTS.map(position)).closed();
+    path.add_lines(&RIM.map(position));
     path
 }

@@ -20,12 +20,12 @@ mod stack;
 mod systems;
 mod workers;
 
-pub use crate::tile::empty_places;
+pub use crate::tile::empty_slots;
 pub use badge::Badge;
 pub use bin::bin;
 pub use card::{card, dead_card, empty_card};
 pub use consumer::{Consumer, Mood};
-pub use consumer_card::{CardPlaces, ConsumerCard};
+pub use consumer_card::{CardLayout, ConsumerCard};
 pub use crown::{Rule, crown, crown_outline};
 pub use disc::{again_symbol, cross_symbol, no_entry_symbol, tick_symbol};
 pub use lane::{commit_mark, lane, position_mark, watermark};

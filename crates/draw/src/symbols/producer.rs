@@ -21,6 +21,6 @@ pub fn producers(bounds: Rect, count: usize) -> Vec<Shape> {
         .min(12)
         .min((bounds.w * bounds.h / 220.0).max(1.0) as u64);
     let stack = Stack::fitting(bounds, count, 56.0).centred(count);
-    let one = |place| producer(stack.place(place).centre(), 0.45 * stack.place(place).w, Ink::Soft);
+    let one = |index| producer(stack.slot(index).centre(), 0.45 * stack.slot(index).w, Ink::Soft);
     (0..count).flat_map(one).collect()
 }

@@ -75,7 +75,7 @@ impl Stack {
     }
 
     /// Returns the rectangle of the square with the zero-based index `number`.
-    pub fn place(&self, number: u64) -> Rect {
+    pub fn slot(&self, number: u64) -> Rect {
         let (pitch, middle) = (self.pitch, self.bounds.centre());
         let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
         let deep = (number / self.across + 1) as f64 * pitch;
@@ -89,7 +89,7 @@ impl Stack {
     /// Returns a path with the first `count` squares, or as many as fit.
     pub fn squares(&self, count: u64) -> PathData {
         let mut path = PathData::default();
-        for index in (0..count.min(self.capacity())).map(|number| self.place(number)) {
+        for index in (0..count.min(self.capacity())).map(|number| self.slot(number)) {
             path.add_record(index);
         }
         path
@@ -106,10 +106,10 @@ mod tests {
             for count in [1, 2, 7, 40, 150] {
                 for stack in [Stack::fitting(bounds, count, 30.0), Stack::lying(bounds, count, 30.0)] {
                     assert!(stack.capacity() >= count, "{stack:?}");
-                    let places: Vec<Rect> = (0..count).map(|number| stack.place(number)).collect();
-                    for (number, place) in places.iter().enumerate() {
-                        assert!(bounds.contains(place), "{stack:?} {number}");
-                        assert!(!places[..number].iter().any(|other| other.overlaps(place)));
+                    let slots: Vec<Rect> = (0..count).map(|number| stack.slot(number)).collect();
+                    for (number, slot) in slots.iter().enumerate() {
+                        assert!(bounds.contains(slot), "{stack:?} {number}");
+                        assert!(!slots[..number].iter().any(|other| other.overlaps(slot)));
                     }
                 }
             }

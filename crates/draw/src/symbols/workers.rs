@@ -39,7 +39,7 @@ impl Workers {
     }
 
     /// Returns the rectangle of the record that the worker with index `worker` processes.
-    pub fn place(&self, worker: usize) -> Rect {
+    pub fn slot(&self, worker: usize) -> Rect {
         let rows = self.count.div_ceil(self.columns);
         let (column, row) = (worker / rows, worker % rows);
         let x = self.bounds.right() - self.pitch * (2.0 * (self.columns - 1 - column) as f64 + 0.5);
@@ -52,7 +52,7 @@ impl Workers {
     pub fn shapes(&self, from: Point, is_busy: impl Fn(usize) -> bool) -> Vec<Shape> {
         let (mut shapes, mut lines) = (Vec::new(), [PathData::default(), PathData::default()]);
         for worker in (0..self.count).filter(|_| self.pitch >= Self::MIN_PERSON) {
-            let centre = self.place(worker).centre();
+            let centre = self.slot(worker).centre();
             let (at, radius) = (Point::new(centre.x - 0.9 * self.pitch, centre.y), 0.32 * self.pitch);
             shapes.extend(person(at, radius, if is_busy(worker) { Ink::Ok } else { Ink::Faint }));
             if self.columns == 1 {
@@ -65,7 +65,7 @@ impl Workers {
             .filter(|(_, path)| !path.is_empty());
         shapes.extend(lines.map(|(ink, path)| ink.stroke(1.2).path(path)));
         let idle = (0..self.count).filter(|worker| !is_busy(*worker));
-        shapes.push(super::empty_places(idle.map(|worker| self.place(worker)), Ink::Edge));
+        shapes.push(super::empty_slots(idle.map(|worker| self.slot(worker)), Ink::Edge));
         shapes
     }
 }

@@ -6,7 +6,7 @@ mod outline;
 mod peg;
 mod shapes;
 
-pub use outline::empty_places;
+pub use outline::empty_slots;
 pub use peg::{Peg, PegForm, pegged};
 pub(crate) use shapes::NAME_SIZE;
 pub use shapes::{READ_OPACITY, draw_tiles};

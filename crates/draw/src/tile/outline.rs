@@ -24,8 +24,8 @@ impl PathData {
 }
 
 /// Draws dashed outlines for the slots of records that have not arrived yet, or are gone.
-pub fn empty_places(places: impl IntoIterator<Item = Rect>, ink: Ink) -> Shape {
+pub fn empty_slots(slots: impl IntoIterator<Item = Rect>, ink: Ink) -> Shape {
     let mut path = PathData::default();
-    places.into_iter().for_each(|place| path.add_record(place.inset(0.5)));
+    slots.into_iter().for_each(|slot| path.add_record(slot.inset(0.5)));
     ink.stroke(if ink == Ink::Edge { 1.1 } else { 1.8 }).dashed().path(path)
 }

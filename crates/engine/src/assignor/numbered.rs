@@ -24,7 +24,7 @@ pub(super) struct Numbered {
 #[derive(Debug)]
 pub(super) struct Claimant {
     /// The member's index in the assignor's input.
-    place: usize,
+    input_index: usize,
     /// Subscribed topics that exist, ascending.
     pub(super) topics: Vec<usize>,
     /// The partitions that the member reports as owned and that exist, ascending.
@@ -51,13 +51,13 @@ impl Numbered {
             total += *partitions as usize;
             first.push(total);
         }
-        let mut places: Vec<usize> = (0..members.len()).collect();
-        sort_by(&mut places, |&a, &b| {
+        let mut input_indexes: Vec<usize> = (0..members.len()).collect();
+        sort_by(&mut input_indexes, |&a, &b| {
             as_java(members[a].member_id, members[b].member_id)
         });
         let number = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
-        let claimant = |place: usize| {
-            let member = &members[place];
+        let claimant = |input_index: usize| {
+            let member = &members[input_index];
             let mut topics: Vec<usize> = member.topics.iter().filter_map(number).collect();
             sort(&mut topics);
             let claim = |(topic, index): &(Topic, u32)| {
@@ -68,7 +68,7 @@ impl Numbered {
             sort(&mut owned);
             owned.dedup();
             Claimant {
-                place,
+                input_index,
                 topics,
                 owned,
                 generation: member.generation,
@@ -78,7 +78,7 @@ impl Numbered {
             pair[0].topics.len() == pair[1].topics.len()
                 && pair[0].topics.iter().all(|topic| pair[1].topics.contains(topic))
         });
-        let members = places.into_iter().map(claimant).collect();
+        let members = input_indexes.into_iter().map(claimant).collect();
         let names = wanted.iter().map(|(topic, _)| *topic).collect();
         (Self { first, members, alike }, names)
     }
@@ -129,7 +129,7 @@ impl Numbered {
         for (partition, owner) in owners.iter().enumerate() {
             if let Some(owner) = *owner {
                 let index = u32::try_from(self.index(partition)).unwrap_or(u32::MAX);
-                shares[self.members[owner].place].push((names[self.topic(partition)], index));
+                shares[self.members[owner].input_index].push((names[self.topic(partition)], index));
             }
         }
         shares

@@ -31,8 +31,8 @@ pub fn assign<Topic: Copy + Eq>(topics: &[(Topic, u32)], members: &[MemberSubscr
         }
         let (each, extras) = (partitions / count, partitions % count);
         let mut next = 0;
-        for (place, member) in (0..).zip(subscribers()) {
-            let end = next + each + u32::from(place < extras);
+        for (index, member) in (0..).zip(subscribers()) {
+            let end = next + each + u32::from(index < extras);
             assignment[member].extend((next..end).map(|partition| (topic, partition)));
             next = end;
         }

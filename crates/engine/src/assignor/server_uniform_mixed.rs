@@ -184,9 +184,9 @@ impl Balance {
     /// Excludes the member that `next_most_loaded` last returned, because it has no partition to give up.
     pub(super) fn exclude_most_loaded(&mut self) {
         if let Some(end) = self.most_end.checked_sub(1)
-            && let Ok(place) = usize::try_from(self.next_most + 1)
+            && let Ok(index) = usize::try_from(self.next_most + 1)
         {
-            self.row.swap(place, end);
+            self.row.swap(index, end);
             self.most_end = end;
         }
     }

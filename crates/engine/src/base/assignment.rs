@@ -20,7 +20,7 @@ impl ReplicaAssignment {
     ) -> Option<Vec<Vec<BrokerId>>> {
         let fits = self.0.len() == usize::from(partitions)
             && self.0.iter().all(|own| own.len() == usize::from(replication_factor));
-        let places = |own: &Vec<u32>| own.iter().map(|id| ids.find(*id, brokers).ok()).collect();
-        fits.then(|| self.0.iter().map(places).collect())?
+        let to_brokers = |own: &Vec<u32>| own.iter().map(|id| ids.find(*id, brokers).ok()).collect();
+        fits.then(|| self.0.iter().map(to_brokers).collect())?
     }
 }

@@ -41,7 +41,7 @@ impl BrokerIds {
     /// A node as traces and actions name it: `b101`, `c2`.
     pub fn node(&self, node: NodeId) -> String {
         match node {
-            NodeId::Broker(place) => format!("b{}", self.of(BrokerId(place))),
+            NodeId::Broker(index) => format!("b{}", self.of(BrokerId(index))),
             _ => node.to_string(),
         }
     }

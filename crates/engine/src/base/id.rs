@@ -132,7 +132,7 @@ impl NodeId {
 
 impl NodeId {
     /// Returns the node's sort key, which combines its kind and its number.
-    pub(crate) fn place(self) -> u16 {
+    pub(crate) fn sort_key(self) -> u16 {
         let kind = match self {
             NodeId::User => 0,
             NodeId::Controller(_) => 1,
@@ -153,7 +153,7 @@ impl NodeId {
 /// Ordered by kind, then by number. Compared as one number, because brokers look up a connection for each message.
 impl Ord for NodeId {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.place().cmp(&other.place())
+        self.sort_key().cmp(&other.sort_key())
     }
 }
 
@@ -223,9 +223,9 @@ impl BrokerList {
 /// Keeps the first 16 brokers. A partition has at most as many replicas as there are brokers.
 impl FromIterator<BrokerId> for BrokerList {
     fn from_iter<I: IntoIterator<Item = BrokerId>>(brokers: I) -> Self {
-        let places = brokers.into_iter().take(16).zip(0u8..);
-        Self(places.fold(0, |list, (broker, place)| {
-            list | u64::from(broker.0 & 15) << (4 * place)
+        let indexed = brokers.into_iter().take(16).zip(0u8..);
+        Self(indexed.fold(0, |list, (broker, index)| {
+            list | u64::from(broker.0 & 15) << (4 * index)
         }))
     }
 }
@@ -284,8 +284,8 @@ mod tests {
         let numbered = kinds.iter().flat_map(|kind| [1, 2, u8::MAX].map(kind));
         let mut nodes: Vec<NodeId> = numbered.chain([NodeId::User, NodeId::Queue]).collect();
         nodes.sort();
-        assert!(nodes.is_sorted_by_key(|node| node.place()));
-        nodes.dedup_by_key(|node| node.place());
+        assert!(nodes.is_sorted_by_key(|node| node.sort_key()));
+        nodes.dedup_by_key(|node| node.sort_key());
         assert_eq!(nodes.len(), 23, "each has a place of its own");
     }
 }

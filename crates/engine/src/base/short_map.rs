@@ -92,7 +92,7 @@ impl<K, V> ShortMap<K, V> {
 
 impl<K: Ord, V> ShortMap<K, V> {
     /// Index of the key, or the index at which to insert it.
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -108,7 +108,7 @@ impl<K: Ord, V> ShortMap<K, V> {
         if self.entries.len() <= MAX_LINEAR_SEARCH {
             self.entries.iter().position(|(at, _)| at.borrow() == key)
         } else {
-            self.place(key).ok()
+            self.search(key).ok()
         }
     }
 
@@ -140,7 +140,7 @@ impl<K: Ord, V> ShortMap<K, V> {
 
     /// Sets the key's value. Returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.find(&key).map_or_else(|| self.place(&key), Ok) {
+        match self.find(&key).map_or_else(|| self.search(&key), Ok) {
             Ok(index) => Some(std::mem::replace(&mut self.entries[index].1, value)),
             Err(index) => {
                 self.entries.insert(index, (key, value));
@@ -154,12 +154,12 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.find(key).map(|place| self.entries.remove(place).1)
+        self.find(key).map(|index| self.entries.remove(index).1)
     }
 
     /// The key's value. Inserts `value()` if there is none.
     pub fn or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
-        let index = match self.find(&key).map_or_else(|| self.place(&key), Ok) {
+        let index = match self.find(&key).map_or_else(|| self.search(&key), Ok) {
             Ok(index) => index,
             Err(index) => {
                 self.entries.insert(index, (key, value()));

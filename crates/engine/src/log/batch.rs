@@ -106,8 +106,8 @@ impl Batch {
     /// The records at these offsets, which are relative to the batch.
     #[must_use]
     pub(crate) fn records_at(&self, deltas: std::ops::Range<u32>) -> &[Record] {
-        let place = |delta| self.place_of(delta).min(self.records.len());
-        &self.records[place(deltas.start)..place(deltas.end)]
+        let index_of = |delta| self.index_of(delta).min(self.records.len());
+        &self.records[index_of(deltas.start)..index_of(deltas.end)]
     }
 
     /// The contents of a coordinator's records, one per record; empty for other producers.
@@ -158,7 +158,7 @@ impl Batch {
     }
 
     #[inline]
-    pub(super) fn place_of(&self, offset_delta: u32) -> usize {
+    pub(super) fn index_of(&self, offset_delta: u32) -> usize {
         match self.offset_deltas() {
             [] => self.records.len().min(offset_delta as usize),
             deltas => deltas.partition_point(|delta| *delta < offset_delta),
@@ -276,13 +276,13 @@ impl Batch {
     /// can make the batch larger.
     pub(super) fn cleaned(
         &self,
-        places: &[usize],
+        indexes: &[usize],
         has_marker: bool,
         delete_horizon: Option<Timestamp>,
         dictionary: &Dictionary,
     ) -> Rc<Self> {
         let mut extras = Extras {
-            timestamp: places.is_empty().then(|| self.max_timestamp()),
+            timestamp: indexes.is_empty().then(|| self.max_timestamp()),
             is_control: self.is_control(),
             marker: self.marker().filter(|_| has_marker),
             delete_horizon,
@@ -290,7 +290,7 @@ impl Batch {
             payload: self.extras.as_ref().and_then(|extras| extras.payload.clone()),
             ..Extras::default()
         };
-        let first = places
+        let first = indexes
             .first()
             .map_or(self.max_timestamp(), |first| self.timestamp_at(*first));
         let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first)) / 1000;
@@ -299,7 +299,7 @@ impl Batch {
             // The key of a marker has 4 bytes, and its value 6.
             plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
         }
-        for &index in places {
+        for &index in indexes {
             let (record, headers) = (&self.records[index], self.headers().get(index));
             extras
                 .coordinator_records
@@ -316,8 +316,8 @@ impl Batch {
             );
         }
         Rc::new(Self {
-            records: Records::Plain(places.iter().map(|index| self.records[*index]).collect()),
-            size_bytes: self.codec.bytes_of_records(self.content, plain_bytes, places.len()),
+            records: Records::Plain(indexes.iter().map(|index| self.records[*index]).collect()),
+            size_bytes: self.codec.bytes_of_records(self.content, plain_bytes, indexes.len()),
             plain_bytes,
             extras: Some(Box::new(extras)),
             ..*self

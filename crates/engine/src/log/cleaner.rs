@@ -201,29 +201,29 @@ impl Pass<'_> {
         let batch = &*entry.batch;
         let can_discard = self.transactions.can_discard(entry);
         let is_past_horizon = batch.delete_horizon().is_some_and(|horizon| self.now >= horizon);
-        let mut places = Vec::new();
+        let mut indexes = Vec::new();
         for (index, (offset, record)) in entry.records().enumerate() {
             if !can_discard && self.is_latest(batch, index, offset) && !(record.is_tombstone() && is_past_horizon) {
-                places.push(index);
+                indexes.push(index);
             } else {
                 removed((batch, index));
             }
         }
         let has_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
-        let is_empty = places.is_empty() && !has_marker;
+        let is_empty = indexes.is_empty() && !has_marker;
         if is_empty && !self.keeps_header(entry) {
             return None;
         }
-        let waits = (has_marker && can_discard) || places.iter().any(|index| batch.records()[*index].is_tombstone());
+        let waits = (has_marker && can_discard) || indexes.iter().any(|index| batch.records()[*index].is_tombstone());
         let horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
         let horizon = batch
             .delete_horizon()
             .or(waits.then_some(horizon))
             .filter(|_| !is_empty);
-        let is_same = places.len() == batch.records().len() && horizon == batch.delete_horizon();
+        let is_same = indexes.len() == batch.records().len() && horizon == batch.delete_horizon();
         let mut entry = entry.clone();
         if !is_same {
-            entry.batch = batch.cleaned(&places, has_marker, horizon, self.dictionary);
+            entry.batch = batch.cleaned(&indexes, has_marker, horizon, self.dictionary);
         }
         Some(entry)
     }

@@ -30,14 +30,14 @@ impl LogEntry {
 
     /// Returns the index of the first record at or after `offset`, or the number of records if there is none.
     #[inline]
-    pub fn place_of(&self, offset: Offset) -> usize {
+    pub fn index_of(&self, offset: Offset) -> usize {
         let delta = u32::try_from(offset.saturating_sub(self.base_offset)).unwrap_or(u32::MAX);
-        self.batch.place_of(delta)
+        self.batch.index_of(delta)
     }
 
     /// Returns the index and the record at `offset`. `None` if the offset is outside the batch, or has no record.
     pub fn record_at(&self, offset: Offset) -> Option<(usize, &Record)> {
-        let index = self.place_of(offset);
+        let index = self.index_of(offset);
         let record = self.batch.records().get(index)?;
         (self.offset_at(index) == offset).then_some((index, record))
     }
@@ -55,18 +55,18 @@ impl LogEntry {
 
     /// The offsets that have records, as ranges without gaps.
     pub fn stretches(&self) -> impl Iterator<Item = std::ops::Range<Offset>> {
-        let mut place = 0;
+        let mut index = 0;
         std::iter::from_fn(move || {
-            let (first, length) = (self.offset_at(place), self.stretch_from(place));
-            place += length;
+            let (first, length) = (self.offset_at(index), self.stretch_from(index));
+            index += length;
             (length > 0).then(|| first..first + length as u64)
         })
     }
 
     /// The batch's records with their offsets. Empty for a transaction marker.
     pub fn records(&self) -> impl Iterator<Item = (Offset, &Record)> {
-        let places = self.batch.records().iter().enumerate();
-        places.map(|(index, record)| (self.offset_at(index), record))
+        let indexed = self.batch.records().iter().enumerate();
+        indexed.map(|(index, record)| (self.offset_at(index), record))
     }
 }
 

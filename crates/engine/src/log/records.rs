@@ -96,8 +96,8 @@ impl Packed {
         let (mut bytes, mut fields) = (self.bytes.iter(), [0_u64; 4]);
         let next = |_| {
             for field in &mut fields {
-                for (byte, place) in bytes.by_ref().zip(0..) {
-                    *field ^= u64::from(byte & 0x7f) << (7 * place);
+                for (byte, index) in bytes.by_ref().zip(0..) {
+                    *field ^= u64::from(byte & 0x7f) << (7 * index);
                     if *byte < 0x80 {
                         break;
                     }

@@ -47,7 +47,7 @@ impl Log {
             if entry.batch.marker().is_some() {
                 return Some((entry.base_offset, entry.batch.max_timestamp()));
             }
-            for index in entry.place_of(start)..entry.batch.len() as usize {
+            for index in entry.index_of(start)..entry.batch.len() as usize {
                 if entry.batch.timestamp_at(index) >= from {
                     return Some((entry.offset_at(index), entry.batch.timestamp_at(index)));
                 }

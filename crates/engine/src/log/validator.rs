@@ -51,7 +51,7 @@ impl LogConfig {
             return Err(ErrorCode::MessageTooLarge);
         }
         if self.cleanup.compact || batch.has_own_timestamps() || self.timestamp_before_max.0.is_some() {
-            let errors = (0..batch.len() as usize).filter_map(|place| self.refuses(&batch, place, now));
+            let errors = (0..batch.len() as usize).filter_map(|index| self.refuses(&batch, index, now));
             // `INVALID_TIMESTAMP` has the lower code, and wins as in Kafka.
             if let Some(error) = errors.min() {
                 return Err(error);

@@ -116,18 +116,18 @@ impl<'w> Ctx<'w> {
     }
 
     /// Reports records that retention, compaction or DeleteRecords has removed, so that they do not count as lost.
-    /// `places` are their offset deltas in `batch`.
-    pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
-        self.trace.statistics.expired(partition, batch, places);
+    /// `offset_deltas` are their offset deltas in `batch`.
+    pub fn expired(&mut self, partition: PartitionId, batch: &Batch, offset_deltas: Range<u32>) {
+        self.trace.statistics.expired(partition, batch, offset_deltas);
     }
 
     /// Reports records that retention or DeleteRecords has removed. Unlike compaction, these leave no newer record for
     /// the key, so a late reader misses the data.
-    pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
+    pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, offset_deltas: Range<u32>, is_aborted: bool) {
         if !is_aborted {
-            self.trace.statistics.deleted(partition, batch, places.clone());
+            self.trace.statistics.deleted(partition, batch, offset_deltas.clone());
         }
-        self.expired(partition, batch, places);
+        self.expired(partition, batch, offset_deltas);
     }
 
     /// Reports to the statistics that a broker has acknowledged a batch from a consumer application or a system around

@@ -32,15 +32,15 @@ impl Focus<'_> {
         const SHOWN: usize = 20;
         let mut subjects: Vec<(usize, u64)> = Vec::with_capacity(SHOWN + 1);
         let counted = self.writes().subjects.iter().enumerate();
-        for (place, counters) in counted.filter(|(_, counters)| counters.sent > 0) {
+        for (index, counters) in counted.filter(|(_, counters)| counters.sent > 0) {
             let rank = subjects.partition_point(|(_, sent)| *sent >= counters.sent);
             if rank < SHOWN {
-                subjects.insert(rank, (place, counters.sent));
+                subjects.insert(rank, (index, counters.sent));
                 subjects.truncate(SHOWN);
             }
         }
         let subjects = subjects.into_iter();
-        let merged = subjects.filter_map(|(place, _)| self.merged_subject(self.dictionary.key_at(place)?));
+        let merged = subjects.filter_map(|(index, _)| self.merged_subject(self.dictionary.key_at(index)?));
         merged.collect()
     }
 

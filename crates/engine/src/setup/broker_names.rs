@@ -22,7 +22,7 @@ pub fn parse_action_for(text: &str, ids: &BrokerIds, brokers: u8) -> Result<Comm
 /// Writes an action, so that [`parse_action_for`] reads it again. Returns `None` if [`write_action`] does.
 #[must_use]
 pub fn write_action_for(command: &Command, ids: &BrokerIds) -> Option<String> {
-    renumber(&write_action(command)?, &|place| Ok(ids.of(BrokerId(place as u8)))).ok()
+    renumber(&write_action(command)?, &|number| Ok(ids.of(BrokerId(number as u8)))).ok()
 }
 
 /// Replaces the number of each broker in an action. The action's pattern says which values are brokers.
@@ -30,11 +30,11 @@ fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, String>) -> Result<St
     let mut values: Vec<String> = text.split(':').map(str::to_owned).collect();
     let name = values[0].trim().rsplit('/').next().unwrap_or_default();
     let pattern = ActionForm::named(name).next().map_or("", |form| form.pattern);
-    for (value, place) in values.iter_mut().zip(pattern.split(':')) {
-        let is_list = place == "{replicas}";
+    for (value, placeholder) in values.iter_mut().zip(pattern.split(':')) {
+        let is_list = placeholder == "{replicas}";
         // A list is invalid where a single node is expected. Leave it unchanged, because the error message quotes it.
-        let is_one = ["{node}", "{broker}"].contains(&place) && !value.contains(',');
-        if !is_list && !is_one && !["{from}", "{to}"].contains(&place) {
+        let is_one = ["{node}", "{broker}"].contains(&placeholder) && !value.contains(',');
+        if !is_list && !is_one && !["{from}", "{to}"].contains(&placeholder) {
             continue;
         }
         let mut nodes = Vec::new();

@@ -178,8 +178,8 @@ impl Setup {
     /// the ids after those of the brokers.
     #[must_use]
     pub fn controller_id(&self, number: u8) -> u32 {
-        let place = if self.combined { number } else { self.brokers + number };
-        self.broker_ids.of(crate::base::BrokerId(place))
+        let node_number = if self.combined { number } else { self.brokers + number };
+        self.broker_ids.of(crate::base::BrokerId(node_number))
     }
 
     /// The index of the topic with that name.

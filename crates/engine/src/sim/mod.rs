@@ -30,7 +30,7 @@ pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use external::{
     ExternalClientReport, ExternalMetrics, ExternalRecordReport, ExternalReport, ExternalTopicReport,
-    InjectedErrorReport, RealMember, RealRecordPlace,
+    InjectedErrorReport, RealMember, RealRecordLocation,
 };
 pub use focus::{Focus, Selection};
 pub use network::CutView;
@@ -223,7 +223,7 @@ impl World {
             && let Some(arrival) = self.queue.pop_arrival(moment)
         {
             sent += 1;
-            self.now = arrival.place.at();
+            self.now = arrival.position.at();
             self.touched = NodeSet::default();
             let mut next = None;
             self.visit(

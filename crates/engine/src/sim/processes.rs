@@ -197,7 +197,7 @@ impl Processes {
 
     /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
     /// exist.
-    fn place(&self, node: NodeId) -> Option<(usize, usize)> {
+    fn indices_of(&self, node: NodeId) -> Option<(usize, usize)> {
         let index = |n: u8, most: u8| (1..=most).contains(&n).then(|| usize::from(n) - 1);
         let clients = || self.all.len() - usize::from(self.consumers);
         match node {
@@ -220,21 +220,21 @@ impl Processes {
 
     /// Returns the process of a node, or `None` if the node cannot have faults.
     pub(crate) fn of(&self, node: NodeId) -> Option<&Process> {
-        self.place(node).map(|(process, _)| &self.all[process])
+        self.indices_of(node).map(|(process, _)| &self.all[process])
     }
 
     /// Returns the process of a node, or `None` if the node cannot have faults.
     pub(super) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
-        self.place(node).map(|(process, _)| &mut self.all[process])
+        self.indices_of(node).map(|(process, _)| &mut self.all[process])
     }
 
     pub(super) fn resident(&self, node: NodeId) -> Option<&Resident> {
-        self.place(node)
+        self.indices_of(node)
             .and_then(|(process, index)| self.all[process].residents.get(index))
     }
 
     pub(super) fn resident_mut(&mut self, node: NodeId) -> Option<&mut Resident> {
-        let (process, index) = self.place(node)?;
+        let (process, index) = self.indices_of(node)?;
         self.all[process].residents.get_mut(index)
     }
 
@@ -253,7 +253,7 @@ impl Processes {
         if self.calm {
             return Reachability::Handled;
         }
-        let Some((process, index)) = self.place(node) else {
+        let Some((process, index)) = self.indices_of(node) else {
             return Reachability::Handled;
         };
         let process = &self.all[process];
@@ -274,7 +274,7 @@ impl Processes {
 
     /// Returns whether a node handles inputs now.
     pub(super) fn is_running(&self, node: NodeId) -> bool {
-        let Some((process, index)) = self.place(node).filter(|_| !self.calm) else {
+        let Some((process, index)) = self.indices_of(node).filter(|_| !self.calm) else {
             return true;
         };
         let process = &self.all[process];
@@ -324,12 +324,12 @@ mod tests {
     fn a_controller_has_its_own_process_or_shares_that_of_the_broker_with_its_number() {
         let apart = processes(3, false);
         assert_eq!(
-            (apart.all.len(), apart.place(B1), apart.place(C1)),
+            (apart.all.len(), apart.indices_of(B1), apart.indices_of(C1)),
             (6, Some((0, 0)), Some((3, 0)))
         );
         let together = processes(1, true);
-        assert_eq!((together.all.len(), together.place(C1)), (3, Some((0, 1))));
-        assert_eq!(together.place(NodeId::Broker(2)), Some((1, 0)));
+        assert_eq!((together.all.len(), together.indices_of(C1)), (3, Some((0, 1))));
+        assert_eq!(together.indices_of(NodeId::Broker(2)), Some((1, 0)));
         assert_eq!([1, 2].map(|n| together.controller_of(BrokerId(n))), [Some(1), None]);
         assert_eq!(together.whole(NodeSet::only(B1)), [B1, C1].into_iter().collect());
         assert_eq!(apart.whole(NodeSet::only(B1)), NodeSet::only(B1));
@@ -342,7 +342,7 @@ mod tests {
         processes.add_consumer(vec![c(1)]);
         processes.add_consumer(vec![c(2)]);
         assert_eq!(
-            [c(1), c(2), c(3)].map(|c| processes.place(c)),
+            [c(1), c(2), c(3)].map(|c| processes.indices_of(c)),
             [Some((3, 0)), Some((4, 0)), None]
         );
         assert_eq!(processes.whole(NodeSet::only(c(2))), NodeSet::only(c(2)));

@@ -52,7 +52,7 @@ pub(crate) enum Due {
 /// The timer for the next record of a producer's application ([`AppTimer::Arrival`](crate::node::AppTimer::Arrival)).
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Arrival {
-    pub(super) place: QueuePosition,
+    pub(super) position: QueuePosition,
     pub(super) producer: u8,
     pub(super) schedule: u32,
     pub(super) cause: EventId,
@@ -121,10 +121,10 @@ impl Queue {
 
     /// Removes the events for which `keep` returns false. Arrivals always stay.
     pub(super) fn retain(&mut self, keep: fn(&Due) -> bool) {
-        for Reverse(place) in std::mem::take(&mut self.heap) {
-            match self.slots[place.slot()].take_if(|due| !keep(due)) {
-                Some(_) => self.free.push(place.slot() as u32),
-                None => self.heap.push(Reverse(place)),
+        for Reverse(position) in std::mem::take(&mut self.heap) {
+            match self.slots[position.slot()].take_if(|due| !keep(due)) {
+                Some(_) => self.free.push(position.slot() as u32),
+                None => self.heap.push(Reverse(position)),
             }
         }
     }
@@ -133,7 +133,7 @@ impl Queue {
     pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
         let arrival = Arrival {
-            place: QueuePosition::new(at, self.sequence, 0),
+            position: QueuePosition::new(at, self.sequence, 0),
             producer,
             schedule,
             cause,
@@ -142,7 +142,7 @@ impl Queue {
         self.arrivals.push(arrival);
         let arrivals = &mut self.arrivals[..=free];
         // The new arrival has the highest sequence, so the time alone decides.
-        while free > 0 && arrivals[free - 1].place.at() <= at {
+        while free > 0 && arrivals[free - 1].position.at() <= at {
             arrivals[free] = arrivals[free - 1];
             free -= 1;
         }
@@ -152,7 +152,11 @@ impl Queue {
     /// Whether the next event is the arrival of a record at a producer's application.
     #[inline]
     pub(super) fn is_arrival_next(&self) -> bool {
-        let is_first = |arrival: &Arrival| self.heap.peek().is_none_or(|Reverse(place)| arrival.place < *place);
+        let is_first = |arrival: &Arrival| {
+            self.heap
+                .peek()
+                .is_none_or(|Reverse(position)| arrival.position < *position)
+        };
         self.arrivals.last().is_some_and(is_first)
     }
 
@@ -160,13 +164,14 @@ impl Queue {
     #[inline]
     pub(super) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
         let is_next = self.is_arrival_next();
-        self.arrivals.pop_if(|arrival| is_next && arrival.place.at() <= moment)
+        self.arrivals
+            .pop_if(|arrival| is_next && arrival.position.at() <= moment)
     }
 
     #[inline]
     pub(super) fn next_at(&self) -> Option<Micros> {
-        let arrival = self.arrivals.last().map(|arrival| arrival.place.at());
-        let other = self.heap.peek().map(|Reverse(place)| place.at());
+        let arrival = self.arrivals.last().map(|arrival| arrival.position.at());
+        let other = self.heap.peek().map(|Reverse(position)| position.at());
         arrival.into_iter().chain(other).min()
     }
 
@@ -176,8 +181,8 @@ impl Queue {
 
     /// Removes and returns the next event that is not an arrival.
     pub(super) fn pop(&mut self) -> Option<(Micros, Due)> {
-        let Reverse(place) = self.heap.pop()?;
-        Some((place.at(), self.empty(place)))
+        let Reverse(position) = self.heap.pop()?;
+        Some((position.at(), self.empty(position)))
     }
 
     /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so use it only for rare
@@ -193,8 +198,8 @@ impl Queue {
             !is_wanted
         });
         let mut out = Vec::with_capacity(taken.len());
-        while let Some(Reverse(place)) = taken.pop() {
-            out.push(self.empty(place));
+        while let Some(Reverse(position)) = taken.pop() {
+            out.push(self.empty(position));
         }
         out
     }
@@ -203,12 +208,12 @@ impl Queue {
     pub(crate) fn iter(&self) -> impl Iterator<Item = (Micros, &Due)> {
         self.heap
             .iter()
-            .filter_map(|Reverse(place)| Some((place.at(), self.slots[place.slot()].as_ref()?)))
+            .filter_map(|Reverse(position)| Some((position.at(), self.slots[position.slot()].as_ref()?)))
     }
 
-    fn empty(&mut self, place: QueuePosition) -> Due {
-        self.free.push(place.slot() as u32);
-        self.slots[place.slot()]
+    fn empty(&mut self, position: QueuePosition) -> Due {
+        self.free.push(position.slot() as u32);
+        self.slots[position.slot()]
             .take()
             .expect("invariant queued-slot-is-filled is broken")
     }
@@ -236,7 +241,7 @@ mod tests {
             let at = queue.next_at()?;
             let next = queue
                 .pop_arrival(at)
-                .map(|arrival| (arrival.place.at(), arrival.producer));
+                .map(|arrival| (arrival.position.at(), arrival.producer));
             Some((at, next.or_else(|| queue.pop().map(|(at, _)| (at, 0)))?))
         });
         let order: Vec<_> = order.collect();

@@ -192,13 +192,13 @@ pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> 
 /// The producers of a topic, each with its random stream.
 pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random)> {
     let (topic, mut producers) = (&setup.topics[index], Vec::new());
-    for (number, place) in setup.producers_of(index).zip(1..) {
-        let own = topic.own_producers.iter().find(|(of, _)| *of == place);
+    for (number, ordinal) in setup.producers_of(index).zip(1..) {
+        let own = topic.own_producers.iter().find(|(of, _)| *of == ordinal);
         let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
         config.topic = topic.name.as_str().into();
-        config.partitioners = vec![config.partitioner_of(place)];
+        config.partitioners = vec![config.partitioner_of(ordinal)];
         if !config.transactional_id.is_empty() && config.numbers_transactional_id {
-            config.transactional_id = format!("{}-{place}", config.transactional_id).into();
+            config.transactional_id = format!("{}-{ordinal}", config.transactional_id).into();
         }
         if config.client_id.is_empty() {
             config.client_id = config.topic.clone();

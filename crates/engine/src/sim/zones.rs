@@ -8,12 +8,12 @@ impl World {
     /// `None` without racks, and for nodes that are not brokers, producers or consumers.
     #[must_use]
     pub fn zone_of(&self, node: NodeId) -> Option<&str> {
-        let place = usize::from(node.number()).checked_sub(1)?;
+        let index = usize::from(node.number()).checked_sub(1)?;
         match node {
             NodeId::Broker(number) => self.setup.rack_of(BrokerId(number)),
             NodeId::Producer(_) | NodeId::Consumer(_) | NodeId::Relay(_) => {
                 let racks = self.setup.rack_names();
-                racks.get(place.checked_rem(racks.len())?).copied()
+                racks.get(index.checked_rem(racks.len())?).copied()
             }
             _ => None,
         }

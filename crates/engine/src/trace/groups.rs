@@ -35,8 +35,8 @@ impl Groups {
 
     /// Adds the next consumer to a group.
     pub(crate) fn add_consumer(&mut self, group: KeyId) {
-        let place = self.add_group(group);
-        self.consumers.push(place);
+        let index = self.add_group(group);
+        self.consumers.push(index);
     }
 
     /// Adds an event to the history of its group.
@@ -67,9 +67,9 @@ impl Groups {
 
     fn add_of(&mut self, consumer: NodeId, event: &Event) {
         if let NodeId::Consumer(number) = consumer
-            && let Some(place) = self.consumers.get(usize::from(number).wrapping_sub(1))
+            && let Some(index) = self.consumers.get(usize::from(number).wrapping_sub(1))
         {
-            self.all[*place].add(event);
+            self.all[*index].add(event);
         }
     }
 }

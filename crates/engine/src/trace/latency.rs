@@ -19,7 +19,7 @@ pub struct LatencyHistogram {
 }
 
 /// The bucket of a value. Values below 256 have a bucket each; above that, each power of two has 128 buckets.
-fn place(value: Micros) -> usize {
+fn bucket_index(value: Micros) -> usize {
     let value = value.min((1 << BITS) - 1);
     let shift = (u64::BITS - (value | 255).leading_zeros()) - 8;
     shift as usize * HALF + (value >> shift) as usize
@@ -33,15 +33,15 @@ fn upper_us(index: usize) -> Micros {
 }
 
 impl LatencyHistogram {
-    const PLACES: usize = ((BITS - 8) as usize + 2) * HALF;
+    const BUCKETS: usize = ((BITS - 8) as usize + 2) * HALF;
 
     /// Adds a value. Called about a million times in a run.
     #[inline]
     pub(super) fn add(&mut self, value: Micros) {
         if self.buckets.is_empty() {
-            self.buckets = vec![0; Self::PLACES];
+            self.buckets = vec![0; Self::BUCKETS];
         }
-        self.buckets[place(value)] += 1;
+        self.buckets[bucket_index(value)] += 1;
         self.count += 1;
     }
 
@@ -74,12 +74,12 @@ mod tests {
     fn every_bucket_is_less_than_a_128th_of_its_values_wide() {
         let mut value = 0;
         while value < 1 << BITS {
-            let upper = upper_us(place(value));
+            let upper = upper_us(bucket_index(value));
             assert!(upper >= value, "{value}");
             assert!((upper - value) * 128 <= value.max(1), "{value} is told as {upper}");
-            assert_eq!(place(upper), place(value), "{value}");
+            assert_eq!(bucket_index(upper), bucket_index(value), "{value}");
             assert_eq!(
-                place(upper + 1) - place(value),
+                bucket_index(upper + 1) - bucket_index(value),
                 usize::from(upper + 1 < 1 << BITS),
                 "{value}"
             );
@@ -106,6 +106,6 @@ mod tests {
         let mut histogram = LatencyHistogram::default();
         histogram.add(u64::MAX);
         assert_eq!(histogram.percentile_us(1000), (1 << BITS) - 1);
-        assert_eq!(place(u64::MAX), LatencyHistogram::PLACES - 1);
+        assert_eq!(bucket_index(u64::MAX), LatencyHistogram::BUCKETS - 1);
     }
 }

@@ -8,7 +8,7 @@ pub(super) struct Recent {
     buckets: [u32; Self::BUCKETS],
     last: u64,
     /// Index of the current bucket.
-    place: usize,
+    index: usize,
     /// End of the current bucket; 0 before the first event.
     until_us: Micros,
     /// Time of the first event. A rate is averaged over the time since then, if that is shorter than the buckets.
@@ -30,7 +30,7 @@ impl Recent {
             }
         }
         self.last = self.last.max(bucket);
-        self.place = (self.last % Self::BUCKETS as u64) as usize;
+        self.index = (self.last % Self::BUCKETS as u64) as usize;
         self.until_us = (self.last + 1) * Self::BUCKET_US;
     }
 
@@ -41,7 +41,7 @@ impl Recent {
             self.first_us.get_or_insert(now);
             self.advance(now);
         }
-        self.buckets[self.place] += 1;
+        self.buckets[self.index] += 1;
     }
 
     /// Number of events in all buckets.

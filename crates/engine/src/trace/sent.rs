@@ -83,9 +83,9 @@ impl Sent {
 
     /// Returns the text template for the sentence that describes the message in the UI.
     pub(super) fn sentence(&self) -> &'static str {
-        let place = self.partition.is_some();
-        match (self.api, self.response, place) {
-            _ if self.error != ErrorCode::None && place => "answered {api} of {to} for {partition}: {error}",
+        let has_partition = self.partition.is_some();
+        match (self.api, self.response, has_partition) {
+            _ if self.error != ErrorCode::None && has_partition => "answered {api} of {to} for {partition}: {error}",
             _ if self.error != ErrorCode::None => "answered {api} of {to}: {error}",
             (Api::Produce, false, true) => "sent {records} for {partition} to {to}, acks={acks}",
             (Api::Produce, true, true) => "told {to} that its records for {partition} are stored",

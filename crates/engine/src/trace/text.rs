@@ -18,7 +18,7 @@ use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
 pub enum FieldValue {
     Node(NodeId),
     Broker(BrokerId),
-    Place(PartitionId),
+    Partition(PartitionId),
     Topic(TopicId),
     Key(Option<KeyId>),
     Number(u64),
@@ -71,7 +71,7 @@ fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
     let formatted = match value {
         FieldValue::Node(node) => style.node(node),
         FieldValue::Broker(broker) => style.node(broker.into()),
-        FieldValue::Place(partition) => style.partition(partition),
+        FieldValue::Partition(partition) => style.partition(partition),
         FieldValue::Topic(topic) => return text.push_str(style.names().topic(topic)),
         FieldValue::Key(key) => return text.push_str(style.names().key(key)),
         FieldValue::Number(n) => n.to_string(),
@@ -179,7 +179,7 @@ impl Field for u32 {
 impl Field for PartitionId {
     #[inline(never)]
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
-        tell(name, FieldValue::Place(self));
+        tell(name, FieldValue::Partition(self));
     }
 
     #[inline(always)]
@@ -191,7 +191,7 @@ impl Field for PartitionId {
 impl Field for Option<PartitionId> {
     #[inline(never)]
     fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
-        tell(name, self.map_or(FieldValue::Text(""), FieldValue::Place));
+        tell(name, self.map_or(FieldValue::Text(""), FieldValue::Partition));
     }
 
     #[inline(always)]

@@ -123,8 +123,8 @@ impl PartitionWrites {
             if top.len() == most && top.last().is_some_and(|(_, least)| *least >= count) {
                 continue;
             }
-            let place = top.partition_point(|(_, above)| *above >= count);
-            top.insert(place, (index, count));
+            let rank = top.partition_point(|(_, above)| *above >= count);
+            top.insert(rank, (index, count));
             top.truncate(most);
         }
         top

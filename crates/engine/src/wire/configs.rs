@@ -89,7 +89,7 @@ impl Configs {
 
     /// Returns the value of the config `name` of `resource`, or `None` if it is not set.
     pub fn get(&self, resource: &str, name: &str) -> Option<&str> {
-        self.0[self.place(resource, name).ok()?].value.as_deref()
+        self.0[self.search(resource, name).ok()?].value.as_deref()
     }
 
     /// The password of a user; `None` if there is no such user.
@@ -143,7 +143,7 @@ impl Configs {
     }
 
     pub(super) fn apply(&mut self, entry: &ConfigEntry) {
-        match (self.place(&entry.resource, &entry.name), &entry.value) {
+        match (self.search(&entry.resource, &entry.name), &entry.value) {
             (Ok(index), Some(_)) => self.0[index] = entry.clone(),
             (Ok(index), None) => _ = self.0.remove(index),
             (Err(index), Some(_)) => self.0.insert(index, entry.clone()),
@@ -156,7 +156,7 @@ impl Configs {
             .retain(|entry| entry.resource.strip_prefix("topics/") != Some(name));
     }
 
-    fn place(&self, resource: &str, name: &str) -> Result<usize, usize> {
+    fn search(&self, resource: &str, name: &str) -> Result<usize, usize> {
         self.0
             .binary_search_by(|entry| (&*entry.resource, &*entry.name).cmp(&(resource, name)))
     }

@@ -12,7 +12,7 @@ use crate::base::{Assignment, ErrorCode, MemberId, PartitionId};
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct RefusedPartition {
     /// The index of the partition in the original request.
-    pub(crate) place: usize,
+    pub(crate) index: usize,
     pub(crate) partition: PartitionId,
     pub(crate) error: ErrorCode,
 }
@@ -78,11 +78,11 @@ impl ResponseBody {
     /// Inserts the error of a refused partition at its index in the request. If the response has a single error code
     /// for all partitions, sets that instead, unless it already has an error.
     pub(crate) fn add_error(&mut self, refused: RefusedPartition) {
-        fn insert<T>(list: &mut Vec<T>, place: usize, item: T) {
-            list.insert(place.min(list.len()), item);
+        fn insert<T>(list: &mut Vec<T>, index: usize, item: T) {
+            list.insert(index.min(list.len()), item);
         }
         let RefusedPartition {
-            place,
+            index,
             partition,
             error,
         } = refused;
@@ -93,12 +93,12 @@ impl ResponseBody {
                     error,
                     base_offset: 0,
                 };
-                insert(&mut response.partitions, place, refused);
+                insert(&mut response.partitions, index, refused);
             }
             // A fetch response to a throttled client has no partitions.
             Self::Fetch(response) if response.throttle_ms == 0 => {
                 let refused = FetchedPartition::without_records(partition, error);
-                insert(&mut response.partitions, place, refused);
+                insert(&mut response.partitions, index, refused);
             }
             Self::ShareFetch(response) => {
                 let refused = SharePartitionResponse {
@@ -108,12 +108,12 @@ impl ResponseBody {
                     entries: Vec::new(),
                     acquired: Vec::new(),
                 };
-                insert(&mut response.partitions, place, refused);
+                insert(&mut response.partitions, index, refused);
             }
             Self::ListOffsets(response) => {
-                insert(&mut response.partitions, place, ListedOffset::refused(partition, error));
+                insert(&mut response.partitions, index, ListedOffset::refused(partition, error));
             }
-            Self::OffsetForLeaderEpoch(ends) => insert(ends, place, Err(error)),
+            Self::OffsetForLeaderEpoch(ends) => insert(ends, index, Err(error)),
             Self::OffsetCommit(OffsetCommitResponse { error: own })
             | Self::TxnOffsetCommit(own)
             | Self::OffsetDelete(own)

@@ -68,8 +68,8 @@ pub(crate) const REMOVED_TIMESTAMP_LIMIT: &str = "message.timestamp.difference.m
 
 /// Returns the name of a level of `metadata.version`, such as `4.0-IV3`, or `None` for an unknown level.
 pub fn metadata_name(level: u8) -> Option<&'static str> {
-    let place = level.checked_sub(OLDEST_METADATA)?;
-    METADATA_VERSIONS.split(", ").nth(place.into())
+    let index = level.checked_sub(OLDEST_METADATA)?;
+    METADATA_VERSIONS.split(", ").nth(index.into())
 }
 
 /// Returns the level of `metadata.version` for a name such as `4.0-IV1`, or the last level of a release such as `4.0`.

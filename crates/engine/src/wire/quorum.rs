@@ -39,7 +39,7 @@ pub struct QuorumEpochRequest {
     /// The leader.
     pub leader: u8,
     /// In EndQuorumEpoch: the receiver's index in the list of preferred successors.
-    pub place: u8,
+    pub successor_rank: u8,
 }
 
 /// The response to a [`QuorumEpochRequest`].

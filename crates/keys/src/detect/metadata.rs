@@ -12,17 +12,17 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
         None => column.name.starts_with("column "),
         what => what == Some(FieldKind::Other),
     };
-    let places: Vec<usize> = (0..columns.len())
-        .filter(|place| is_unnamed(&columns[*place]) && columns[*place].is_mostly(|text| text.parse::<i64>().is_ok()))
+    let indices: Vec<usize> = (0..columns.len())
+        .filter(|index| is_unnamed(&columns[*index]) && columns[*index].is_mostly(|text| text.parse::<i64>().is_ok()))
         .collect();
     let key = columns.iter().find(|column| !column.is_mostly(is_number));
     let rows = columns.first().map_or(0, |column| column.cells.len());
-    let (mut numbers, mut keys) = (vec![Vec::new(); places.len()], Vec::new());
+    let (mut numbers, mut keys) = (vec![Vec::new(); indices.len()], Vec::new());
     for row in 0..rows {
         let cell = |column: &Column| column.cells.get(row)?.clone();
-        let in_row: Option<Vec<i64>> = places
+        let in_row: Option<Vec<i64>> = indices
             .iter()
-            .map(|place| cell(&columns[*place])?.parse().ok())
+            .map(|index| cell(&columns[*index])?.parse().ok())
             .collect();
         let Some(in_row) = in_row else { continue };
         keys.push(key.and_then(cell).unwrap_or_default());
@@ -31,8 +31,8 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
         }
     }
     let mut found = vec![None; columns.len()];
-    for (place, what) in places.iter().zip(of_numbers(&numbers, &keys)) {
-        found[*place] = what;
+    for (index, what) in indices.iter().zip(of_numbers(&numbers, &keys)) {
+        found[*index] = what;
     }
     found
 }

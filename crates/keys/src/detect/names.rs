@@ -93,7 +93,7 @@ pub(super) fn weight(name: &str) -> usize {
     WEIGHTS
         .iter()
         .position(|name| *name == word)
-        .map_or(0, |place| WEIGHTS.len() - place)
+        .map_or(0, |index| WEIGHTS.len() - index)
 }
 
 pub(super) fn is_time(name: &str) -> bool {

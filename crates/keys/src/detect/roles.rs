@@ -26,8 +26,8 @@ impl Roles {
         }
     }
 
-    pub(super) fn field(columns: &[Column], place: Option<usize>) -> Option<Field> {
-        columns.get(place?).map(|column| column.field.clone())
+    pub(super) fn field(columns: &[Column], column_index: Option<usize>) -> Option<Field> {
+        columns.get(column_index?).map(|column| column.field.clone())
     }
 
     fn by_pattern(columns: &[Column]) -> Self {
@@ -58,19 +58,22 @@ impl Roles {
         let is_record = partition.is_some() && offset.is_some() || has(names::is_key) && has(names::is_in_value);
         // The columns that can still have another role.
         let free = |taken: &[Option<usize>]| -> Vec<usize> {
-            let is_free = |place: &usize| {
-                let is_inside = is_record && names::is_in_value(&columns[*place].name);
-                !is_inside && !taken.contains(&Some(*place))
+            let is_free = |column_index: &usize| {
+                let is_inside = is_record && names::is_in_value(&columns[*column_index].name);
+                !is_inside && !taken.contains(&Some(*column_index))
             };
             (0..columns.len()).filter(is_free).collect()
         };
-        let best = |places: Vec<usize>, score: fn(&Column) -> usize| {
+        let best = |candidates: Vec<usize>, score: fn(&Column) -> usize| {
             // `max_by_key` returns the last maximum, so the reverse order gives the first column.
-            let scored = places.into_iter().rev().map(|place| (score(&columns[place]), place));
+            let scored = candidates
+                .into_iter()
+                .rev()
+                .map(|column_index| (score(&columns[column_index]), column_index));
             scored
                 .filter(|(score, _)| *score > 0)
                 .max_by_key(|(score, _)| *score)
-                .map(|(_, place)| place)
+                .map(|(_, column_index)| column_index)
         };
         let timestamp = numbered(FieldKind::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
         let taken = [partition, offset, timestamp];
@@ -81,7 +84,7 @@ impl Roles {
         };
         let taken = [partition, offset, timestamp, weight];
         let key = best(free(&taken), key_score).or_else(|| free(&taken).first().copied());
-        let is_text = |place: &usize| (TEXT..).contains(&key_score(&columns[*place]));
+        let is_text = |column_index: &usize| (TEXT..).contains(&key_score(&columns[*column_index]));
         let is_named = key.is_none_or(|key| names::key(&columns[key].name) > 1);
         let other_key =
             best(free(&[&taken[..], &[key]].concat()), key_score).filter(|other| !is_named && is_text(other));
@@ -115,19 +118,21 @@ fn weight_score(column: &Column) -> usize {
 
 /// Finds the first column of numbers beside texts that occur only once: these numbers are counts.
 fn numbers_of_keys(columns: &[Column], free: &[usize]) -> Option<usize> {
-    let is_count = |place: &&usize| columns[**place].is_mostly(is_number) && names::key(&columns[**place].name) <= 1;
+    let is_count = |column_index: &&usize| {
+        columns[**column_index].is_mostly(is_number) && names::key(&columns[**column_index].name) <= 1
+    };
     let key = columns.iter().position(|column| !column.is_mostly(is_number))?;
     let is_counted = columns[key].cells.len() > 1 && columns[key].is_distinct();
-    let place = free.iter().find(is_count).copied().filter(|_| is_counted)?;
+    let column_index = free.iter().find(is_count).copied().filter(|_| is_counted)?;
     // Repeated numbers in front of texts may be keys, unless they are in descending order.
-    let (distinct, all) = columns[place].distinct();
+    let (distinct, all) = columns[column_index].distinct();
     let goes_down = || {
-        columns[place]
+        columns[column_index]
             .texts()
             .is_sorted_by(|one, next| one.len() > next.len() || one.len() == next.len() && one >= next)
     };
-    let may_be_keys = place < key && columns[place].name.starts_with("column ") && 2 * distinct <= all;
-    (!may_be_keys || goes_down()).then_some(place)
+    let may_be_keys = column_index < key && columns[column_index].name.starts_with("column ") && 2 * distinct <= all;
+    (!may_be_keys || goes_down()).then_some(column_index)
 }
 
 /// The score of a text column whose name does not mean a key.

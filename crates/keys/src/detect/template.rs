@@ -357,12 +357,12 @@ fn with_text_value(parts: &mut Parts, keys: &[String]) {
 /// labelled as the key.
 fn name_json(parts: &mut Parts) {
     let json: Vec<usize> = (0..parts.len())
-        .filter(|place| parts[*place].1 == FieldKind::JsonValue)
+        .filter(|index| parts[*index].1 == FieldKind::JsonValue)
         .collect();
     let has_key = parts.iter().any(|(_, what)| *what == FieldKind::Key);
     if let Some((_, others)) = json.split_last() {
-        for (behind, place) in others.iter().rev().enumerate() {
-            parts[*place].1 = if behind == 0 && !has_key {
+        for (behind, index) in others.iter().rev().enumerate() {
+            parts[*index].1 = if behind == 0 && !has_key {
                 FieldKind::Key
             } else {
                 FieldKind::Other

@@ -69,7 +69,7 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
                 && marks.contains([':', '=', '>', '~', '#'])
                 && !marks.starts_with(":/")
                 && !marks.starts_with(":\\");
-        let is_in = |text: &&&str| text.find(marks).is_some_and(|place| place > 0);
+        let is_in = |text: &&&str| text.find(marks).is_some_and(|offset| offset > 0);
         let count = texts.iter().filter(is_in).count();
         // Lines without the separator may continue a value. Only a tab never occurs in a key, so a tab needs fewer
         // lines.

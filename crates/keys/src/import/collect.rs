@@ -5,9 +5,9 @@ use super::pattern_rows::{NoRecord, PatternRows};
 use super::row::{Picked, Written};
 use super::{Import, Progress, TimeSpan, json};
 use crate::key_encoding::KeyEncoding;
+use crate::key_partitions::KeyPartitions;
 use crate::keys::{KeyAt, Keys, Tally, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
-use crate::places::KeyPartitions;
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
 use std::borrow::Cow;
@@ -26,7 +26,7 @@ pub(super) struct Collector {
     keys: Keys,
     /// Maps the hash of a key to its index. The table is never iterated, so its order has no effect.
     table: HashTable<KeyAt>,
-    places: KeyPartitions,
+    key_partitions: KeyPartitions,
     without_key: Tally,
     bad: BadRows,
     rows: u64,
@@ -46,7 +46,7 @@ impl Collector {
             keys: Keys::written(layout.key_form.encoding),
             layout,
             table: HashTable::new(),
-            places: KeyPartitions::default(),
+            key_partitions: KeyPartitions::default(),
             without_key: Tally::default(),
             bad: BadRows::default(),
             rows: 0,
@@ -122,9 +122,9 @@ impl Collector {
         let (weight, at_us) = (picked.weight(self.layout.decimal_mark)?, picked.at_us()?);
         let key = match &picked.key {
             Some(Written::Text(text)) => key_of(text, &self.layout.key_form)
-                .map(|text| self.place(&text))
+                .map(|text| self.intern(&text))
                 .transpose()?,
-            Some(Written::Bytes(bytes)) => Some(self.place_of_bytes(bytes)?),
+            Some(Written::Bytes(bytes)) => Some(self.intern_bytes(bytes)?),
             None => None,
         };
         match key {
@@ -132,7 +132,7 @@ impl Collector {
             None => self.without_key.add(weight),
         }
         if let Some(partition) = picked.partition() {
-            self.places.note(key, partition, weight);
+            self.key_partitions.note(key, partition, weight);
         }
         if let Some(at_us) = at_us {
             let times = self.times.get_or_insert(TimeSpan {
@@ -149,23 +149,23 @@ impl Collector {
 
     /// Returns the index of a key, adding the key if it is new. Fails if the text is invalid in the key encoding, or a
     /// limit on keys is reached.
-    fn place(&mut self, text: &str) -> Result<KeyAt, BadKind> {
+    fn intern(&mut self, text: &str) -> Result<KeyAt, BadKind> {
         let encoding = self.layout.key_form.encoding;
         let key = encoding.bytes(text).map_err(|_| BadKind::from(encoding))?;
-        self.place_by(&key, text.len(), |keys, hash| keys.insert(text, hash))
+        self.intern_with(&key, text.len(), |keys, hash| keys.insert(text, hash))
     }
 
     /// Returns the index of a binary key, adding the key if it is new. Fails if the layout expects encoded keys, or a
     /// limit on keys is reached.
-    fn place_of_bytes(&mut self, key: &[u8]) -> Result<KeyAt, BadKind> {
+    fn intern_bytes(&mut self, key: &[u8]) -> Result<KeyAt, BadKind> {
         if self.layout.key_form.encoding != KeyEncoding::Text {
             return Err(BadKind::NotUtf8);
         }
         // Each byte takes at most four characters as an escape.
-        self.place_by(key, 4 * key.len(), |keys, hash| keys.insert_bytes(key, hash))
+        self.intern_with(key, 4 * key.len(), |keys, hash| keys.insert_bytes(key, hash))
     }
 
-    fn place_by(
+    fn intern_with(
         &mut self,
         key: &[u8],
         text_bytes: usize,
@@ -197,7 +197,7 @@ impl Collector {
     pub(super) fn finish(self, bytes: u64) -> Import {
         Import {
             keys: self.keys,
-            places: self.places,
+            key_partitions: self.key_partitions,
             without_key: self.without_key,
             rows: self.rows,
             bad: self.bad,

@@ -25,9 +25,9 @@ pub(crate) use timestamp::parse_timestamp;
 pub(crate) use value_end::value_end;
 
 use crate::charset::Decoder;
+use crate::key_partitions::KeyPartitions;
 use crate::keys::{Keys, Tally};
 use crate::layout::{Format, Layout};
-use crate::places::KeyPartitions;
 use collect::Collector;
 use delimited::Delimited;
 use json_values::JsonValues;
@@ -70,7 +70,7 @@ pub struct Import {
     /// The distinct keys with their rows and weights.
     pub keys: Keys,
     /// The partitions of each key, if the layout has a partition.
-    pub places: KeyPartitions,
+    pub key_partitions: KeyPartitions,
     /// Rows without a key. Their key is null in JSON, missing in a JSON object, or the text for a missing key
     /// ([`KeyForm::none`](crate::KeyForm::none)).
     pub without_key: Tally,

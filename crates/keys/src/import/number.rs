@@ -27,14 +27,14 @@ pub(crate) fn parse_weight(text: &str, mark: DecimalMark) -> Option<Weight> {
     let end = i64::from(exponent) + whole.len() as i64 + 6;
     let mut value: Weight = 0;
     let mut rounding = 0;
-    for (place, digit) in (0..).zip(digits) {
+    for (position, digit) in (0..).zip(digits) {
         if !digit.is_ascii_digit() {
             return None;
         }
         let digit = Weight::from(digit - b'0');
-        if place < end {
+        if position < end {
             value = value * 10 + digit;
-        } else if place == end {
+        } else if position == end {
             rounding = Weight::from(digit >= 5);
         }
         if value > LARGEST {

@@ -30,10 +30,10 @@ pub(super) enum NoRecord {
 
 impl PatternRows {
     pub(crate) fn new(pattern: Pattern) -> Self {
-        let place = |wanted: FieldKind| pattern.fields().position(|what| what == wanted);
+        let index_of = |wanted: FieldKind| pattern.fields().position(|what| what == wanted);
         Self {
-            counted_key: place(FieldKind::Count).and_then(|_| place(FieldKind::Key)),
-            json_at_end: place(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
+            counted_key: index_of(FieldKind::Count).and_then(|_| index_of(FieldKind::Key)),
+            json_at_end: index_of(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
             pattern,
             after_record: false,
             unfinished_json: false,

@@ -118,7 +118,7 @@ pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults:
         .map(|hint| glossary.paragraph(&hint, faults))
         .transpose();
     let lessons = BUILT_IN.map(|(id, _)| id);
-    let lesson = table.read_if_there("lesson", faults, |lesson| place_of(lesson, "lesson", &lessons));
+    let lesson = table.read_if_there("lesson", faults, |lesson| index_of(lesson, "lesson", &lessons));
     let test = read_test(&table, names, faults);
     Ok(Demand {
         title: title?,
@@ -143,10 +143,10 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
         [] => Err(value.error("troubles must name at least one trouble".to_owned())),
         list => list
             .iter()
-            .map(|one| place_of(one, "trouble", names.fault_scenarios))
+            .map(|one| index_of(one, "trouble", names.fault_scenarios))
             .collect(),
     });
-    let database = table.read_if_there("database", faults, |name| place_of(name, "database", names.databases));
+    let database = table.read_if_there("database", faults, |name| index_of(name, "database", names.databases));
     let mut limits = FlawLimits::from([(Flaw::Lost, 0), (Flaw::Invented, 0), (Flaw::Discarded, 0)]);
     for flaw in Flaw::ALL {
         let limit = at_most.read_if_there(flaw.name(), faults, |limit| match flaw {
@@ -163,7 +163,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
 }
 
 /// Returns the index of `value` in `names`, or an error that says there is no such `kind`.
-pub(super) fn place_of(value: &Value, kind: &str, names: &[&str]) -> FieldResult<usize> {
+pub(super) fn index_of(value: &Value, kind: &str, names: &[&str]) -> FieldResult<usize> {
     let name = value.line()?;
     names.iter().position(|known| *known == name).ok_or_else(|| {
         let hint = did_you_mean(name, names.iter().copied());

@@ -4,7 +4,7 @@ use super::Challenge;
 use crate::file::doubts::Doubts;
 use crate::file::parse::read_setup;
 use crate::file::reader::read_file;
-use crate::file::settings::{named, place_problem, tell_problems};
+use crate::file::settings::{locate_problem, named, tell_problems};
 use crate::file::write::insert;
 use crate::{Scenario, ScenarioErrors};
 use partitura_engine::setup::decimal::shorten;
@@ -42,8 +42,8 @@ impl Scenario {
                 }
             }
             self.challenge.iter().for_each(|challenge| challenge.impose(&mut setup));
-            let place = |problem: &SetupProblem| place_problem(&root, &values, problem);
-            tell_problems(&setup, &mut doubts, faults, place);
+            let locate = |problem: &SetupProblem| locate_problem(&root, &values, problem);
+            tell_problems(&setup, &mut doubts, faults, locate);
             Ok(setup)
         })
     }

@@ -1,6 +1,6 @@
 //! A fault scenario of a challenge. It is written before the design is known, so it names roles instead of nodes.
 
-use super::demand::place_of;
+use super::demand::index_of;
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::{Table, Value};
@@ -167,14 +167,14 @@ fn read_steps(
         at_us if at_us > until_us => Err(at.error("at must not be later than lasts".to_owned())),
         at_us => Ok(at_us),
     });
-    let database = table.read_if_there("database", faults, |name| place_of(name, "database", databases));
+    let database = table.read_if_there("database", faults, |name| index_of(name, "database", databases));
     let action = table.read_if_there("do", faults, read_action);
     let set = table.read_if_there("set", faults, |set| set.table("a set of settings"));
     let set = set?.map(|set| set.dotted_fields()).unwrap_or_default();
     let mut actions = faults.each(&set, |value, faults| faults.take(read_setting(value, setup)))?;
     actions.extend(action?);
     if actions.is_empty() {
-        return Err(faults.add(table.place().error("an action needs \"do\" or \"set\"".to_owned())));
+        return Err(faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned())));
     }
     let (at_us, database) = (at_us?, database?);
     let step = |action| FaultStep {

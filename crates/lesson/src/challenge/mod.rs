@@ -123,7 +123,7 @@ impl Challenge {
             let is_for_outage = demand
                 .fault_scenarios()
                 .iter()
-                .all(|place| self.fault_scenarios[*place].takes_down(database));
+                .all(|index| self.fault_scenarios[*index].takes_down(database));
             for (flaw, limit) in demand.limits_for(database).into_iter().flatten() {
                 let is_meant = in_outage || !is_for_outage;
                 if *flaw != Flaw::Late || is_meant && !in_outage {

@@ -82,7 +82,7 @@ impl Control {
         let outcomes: Vec<Outcome> = outcomes.transpose()?.unwrap_or_default();
         if run_us < after_us && !outcomes.is_empty() {
             let message = "run is shorter than after, so the run would pause before it has an outcome";
-            return Err(faults.add(table.place().error(message.to_owned())));
+            return Err(faults.add(table.position().error(message.to_owned())));
         }
         Ok(Self {
             name: name?,
@@ -110,7 +110,7 @@ fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<Contro
     let [value] = &given[..] else {
         let misnamed = KINDS.iter().find_map(|kind| table.misnamed(kind));
         let message = "a control has exactly one of slider, choice, button and key";
-        return Err(misnamed.unwrap_or_else(|| faults.add(table.place().error(message.to_owned()))));
+        return Err(misnamed.unwrap_or_else(|| faults.add(table.position().error(message.to_owned()))));
     };
     match value.name() {
         "slider" => read_values(table, value, MAX_STOPS, known, faults).map(ControlKind::Slider),

@@ -37,13 +37,13 @@ impl Draft {
     /// Adds a highlight of the target `name`, unless the step already has one. `name` refers to a broker by index,
     /// which is converted to the broker's id. Returns the path of the label field.
     pub fn add_mark(&mut self, step: usize, name: &str) -> FieldPath {
-        let id = |place| {
+        let id = |position| {
             let run = self.scenario_of_run();
-            run.map_or(u32::from(place), |run| run.setup.broker_ids.of(BrokerId(place)))
+            run.map_or(u32::from(position), |run| run.setup.broker_ids.of(BrokerId(position)))
         };
         let target = match name.parse() {
-            Ok(Target::Broker(place)) => format!("broker {}", id(place)),
-            Ok(Target::Replica(partition, place)) => format!("replica {partition}@{}", id(place)),
+            Ok(Target::Broker(position)) => format!("broker {}", id(position)),
+            Ok(Target::Replica(partition, position)) => format!("replica {partition}@{}", id(position)),
             _ => name.to_owned(),
         };
         if let Some(known) = self.marks(step).into_iter().find(|mark| mark.target == target) {

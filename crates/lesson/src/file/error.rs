@@ -62,8 +62,8 @@ impl<'a> IntoIterator for &'a ScenarioErrors {
 
 impl fmt::Display for ScenarioErrors {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (place, error) in self.iter().enumerate() {
-            let line_end = if place > 0 { "\n" } else { "" };
+        for (index, error) in self.iter().enumerate() {
+            let line_end = if index > 0 { "\n" } else { "" };
             write!(f, "{line_end}{error}")?;
         }
         match self.unread {

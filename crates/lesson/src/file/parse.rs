@@ -69,12 +69,12 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
         script::read_bursts(script, &mut setup, &doubts, faults);
         script::read_events(script, &mut setup, &mut doubts, faults);
     }
-    let place = |problem: &SetupProblem| settings::place_problem(&root, &settings, problem);
-    settings::tell_problems(&setup, &mut doubts, faults, place);
+    let locate = |problem: &SetupProblem| settings::locate_problem(&root, &settings, problem);
+    settings::tell_problems(&setup, &mut doubts, faults, locate);
     if let Some(script) = &script {
         setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
         if let Err(problem) = groups_made(&setup) {
-            faults.add(place(&problem));
+            faults.add(locate(&problem));
         }
     }
 

@@ -103,7 +103,7 @@ fn hint_to_quote(source: &str, byte: usize) -> Option<String> {
 
 impl<'a> Table<'a> {
     /// Position of the table in the file.
-    pub(crate) fn place(&self) -> FilePosition {
+    pub(crate) fn position(&self) -> FilePosition {
         FilePosition::from_byte(self.source, self.span.start)
     }
 
@@ -142,7 +142,7 @@ impl<'a> Table<'a> {
 
     /// Returns a required field, or reports that it is missing.
     pub(crate) fn need(&self, name: &str, faults: &mut Faults) -> Result<Value<'a>, Told> {
-        let missing = || self.place().error(format!("{} needs \"{name}\"", self.what));
+        let missing = || self.position().error(format!("{} needs \"{name}\"", self.what));
         match (self.get(name), self.misnamed(name)) {
             (Some(value), _) => Ok(value),
             (None, Some(told)) => Err(told),
@@ -245,7 +245,7 @@ impl<'a> Value<'a> {
     }
 
     /// Position of the value in the file.
-    pub(crate) fn place(&self) -> FilePosition {
+    pub(crate) fn position(&self) -> FilePosition {
         FilePosition::from_byte(self.source, self.span.start)
     }
 

@@ -170,7 +170,7 @@ pub(crate) fn read_actions(
         let (action, set) = (table.get("do"), table.get("set"));
         if action.is_none() && set.is_none() {
             if table.misnamed("do").or(table.misnamed("set")).is_none() {
-                faults.add(table.place().error("an action needs \"do\" or \"set\"".to_owned()));
+                faults.add(table.position().error("an action needs \"do\" or \"set\"".to_owned()));
             }
             doubts.add_script();
         }

@@ -35,7 +35,7 @@ pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
     if let Err((index, message)) = apply_all(&settings, setup) {
         let name = settings[index].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
-        faults.add(value.map_or_else(FilePosition::default, Value::place).error(message));
+        faults.add(value.map_or_else(FilePosition::default, Value::position).error(message));
     }
     settings
 }
@@ -102,17 +102,17 @@ fn keys_of(setting: &Setting, value: &Value) -> FieldResult<String> {
 }
 
 /// Reports settings that contradict each other, unless one of them is already in `doubts`. The first setting of a
-/// problem is most likely the wrong one, so it is added to `doubts`. `place` turns a problem into an error with a
+/// problem is most likely the wrong one, so it is added to `doubts`. `locate` turns a problem into an error with a
 /// location in the file.
 pub(crate) fn tell_problems(
     setup: &Setup,
     doubts: &mut Doubts,
     faults: &mut Faults,
-    place: impl Fn(&SetupProblem) -> Box<ScenarioError>,
+    locate: impl Fn(&SetupProblem) -> Box<ScenarioError>,
 ) {
     for problem in problems(setup) {
         if !problem.settings.iter().any(|name| doubts.cover(name)) {
-            faults.add(place(&problem));
+            faults.add(locate(&problem));
             problem.settings.iter().take(1).for_each(|name| doubts.add(name));
         }
     }
@@ -120,7 +120,7 @@ pub(crate) fn tell_problems(
 
 /// Turns a problem of the whole setup into an error, located at the first of the problem's settings that the file
 /// contains.
-pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
+pub(crate) fn locate_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
     let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
     // A limit for all topics or groups together is reported where the last of them adds to it.
@@ -137,8 +137,8 @@ pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProbl
         Some(value) => value.error(problem.message.clone()),
         None => {
             let settings = root.get("settings");
-            let place = settings.map_or_else(|| root.place(), |settings| settings.place());
-            place.error(problem.message.clone())
+            let position = settings.map_or_else(|| root.position(), |settings| settings.position());
+            position.error(problem.message.clone())
         }
     }
 }

@@ -194,7 +194,7 @@ fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut 
     };
     let (from, until) = (moment("from", ALWAYS.start)?, moment("until", ALWAYS.end)?);
     if from >= until {
-        return Err(faults.add(table.place().error("until must be later than from".to_owned())));
+        return Err(faults.add(table.position().error("until must be later than from".to_owned())));
     }
     Ok(Pointer {
         target: target?,

@@ -33,14 +33,14 @@ impl Moments {
         let damaged = |problem: &str| format!("{} is damaged: {problem}.", Self::PATH);
         let table = DeTable::parse(file).map_err(|error| damaged(error.message()))?;
         let mut moments = Vec::new();
-        for (place, steps) in table.get_ref() {
-            let place: &str = place.get_ref();
-            let wrong = || damaged(&format!(r#"{place} must be a list such as ["lesson:2"]"#));
+        for (location, steps) in table.get_ref() {
+            let location: &str = location.get_ref();
+            let wrong = || damaged(&format!(r#"{location} must be a list such as ["lesson:2"]"#));
             for step in steps.get_ref().as_array().ok_or_else(wrong)? {
                 let moment = step
                     .get_ref()
                     .as_str()
-                    .and_then(|step| moment(place, step))
+                    .and_then(|step| moment(location, step))
                     .ok_or_else(wrong)?;
                 if !moments.contains(&moment) {
                     moments.push(moment);
@@ -51,8 +51,8 @@ impl Moments {
     }
 }
 
-fn moment(place: &str, step: &str) -> Option<Moment> {
-    let (chapter, heading) = place.split_once('#').unwrap_or((place, ""));
+fn moment(location: &str, step: &str) -> Option<Moment> {
+    let (chapter, heading) = location.split_once('#').unwrap_or((location, ""));
     let (lesson, step) = step.split_once(':')?;
     let step = step.parse().ok()?;
     let moved = MOVED.iter().find(|moved| moved.id == lesson);

@@ -44,7 +44,7 @@ impl SearchIndex {
     }
 
     fn add_words(&mut self, document: &Document) {
-        let mut places: BTreeMap<String, (u32, u32)> = BTreeMap::new();
+        let mut occurrences: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         let fields = [
             (&document.names, IN_NAME),
             (&document.aliases, IN_ALIAS),
@@ -54,12 +54,12 @@ impl SearchIndex {
         for (field, points) in fields {
             for word in words(field) {
                 let stem = self.stems.entry(word).or_insert_with_key(|word| stem(word));
-                let (best, in_text) = places.entry(stem.clone()).or_default();
+                let (best, in_text) = occurrences.entry(stem.clone()).or_default();
                 *best = points.max(*best);
                 *in_text += u32::from(points == 0);
             }
         }
-        for (stem, (best, in_text)) in places {
+        for (stem, (best, in_text)) in occurrences {
             let points = best + IN_TEXT * in_text / (in_text + 4);
             self.by_stem
                 .entry(stem)

@@ -6,18 +6,18 @@
 //! **Invariant:** what comes out of [`Link::parse`] can be played.
 
 mod agree;
+mod linked_page;
 mod moved;
 mod origin;
 mod packing;
-mod place;
 mod problem;
 mod read;
 mod versus;
 mod write;
 
+pub use linked_page::{ControlUse, LinkedPage};
 pub use moved::MovedLink;
 pub use origin::{Origin, Task};
-pub use place::{ControlUse, PagePlace};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use read::command as read_action;
 pub use versus::Versus;

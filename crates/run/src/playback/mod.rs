@@ -21,7 +21,7 @@ pub use preset::Tried;
 use crate::guess::Guess;
 use crate::headline::Headline;
 use crate::intent::Intent;
-use crate::link::{Link, PagePlace};
+use crate::link::{Link, LinkedPage};
 use crate::outlook::Outlook;
 use crate::player::Player;
 use crate::{On, Run, RunChange, Sides, pair};
@@ -107,7 +107,7 @@ pub enum Answer {
     Refused(String),
 }
 
-impl PagePlace {
+impl LinkedPage {
     /// Returns the link to the playback's current moment, with this page state.
     #[must_use]
     pub fn link(&self, playback: &Playback) -> Link {
@@ -369,7 +369,7 @@ impl Playback {
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),
-            Intent::Scrub(place) => self.scrub(self.moment_at(place)),
+            Intent::Scrub(position) => self.scrub(self.moment_at(position)),
             Intent::Skip { forward: true } => self.scrub(self.moment() + SKIP_US),
             Intent::Skip { forward: false } => self.scrub(self.moment().saturating_sub(SKIP_US)),
             Intent::Next(landmark) => self.go_to_next(landmark),

@@ -5,7 +5,7 @@ use crate::guess::Given;
 use crate::intent::{Intent, UndoDirection};
 use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
-use crate::link::{Link, PagePlace};
+use crate::link::{Link, LinkedPage};
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::Measure;
@@ -449,11 +449,11 @@ fn a_link_names_the_view_unless_it_is_that_of_the_step() {
         (ViewId::Log, ViewId::System)
     );
     let written = |view_id| {
-        let place = PagePlace {
+        let linked = LinkedPage {
             view_id: Some(view_id),
-            ..PagePlace::default()
+            ..LinkedPage::default()
         };
-        place.link(&playback).to_fragment().unwrap()
+        linked.link(&playback).to_fragment().unwrap()
     };
     assert!(!written(ViewId::Log).contains("room="));
     assert!(written(ViewId::Brokers).ends_with(";room=brokers"));

@@ -196,8 +196,8 @@ impl Playback {
     }
 
     /// Converts a position from 0 to 1 on the timeline to a time. Seeking to that time never makes the timeline grow.
-    pub(super) fn moment_at(&self, place: f64) -> Micros {
-        span::moment_at(place, self.span(), self.planned())
+    pub(super) fn moment_at(&self, position: f64) -> Micros {
+        span::moment_at(position, self.span(), self.planned())
     }
 
     /// Disables playing ahead in the background, for a picture that has no timeline.

@@ -14,7 +14,7 @@ pub struct ProcessedMessage {
     /// The message's subject and sequence number.
     pub id: RecordId,
     /// The zero-based index of the consumer that processed the message.
-    pub place: usize,
+    pub consumer_index: usize,
     /// When the consumer finished processing the message.
     pub at_us: Micros,
 }
@@ -43,22 +43,29 @@ pub struct OtherBrokerHistories([OtherBrokerHistory; 3]);
 impl OtherBrokerHistories {
     /// Returns the history of `product`, or `None` if that system is not a message broker.
     pub fn of(&self, product: System) -> Option<&OtherBrokerHistory> {
-        Some(&self.0[place_of(product)?])
+        Some(&self.0[index_of(product)?])
     }
 
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event) {
         let NodeId::System(system) = event.node else { return };
-        let Some(place) = place_of(system) else { return };
-        let history = &mut self.0[place];
+        let Some(index) = index_of(system) else { return };
+        let history = &mut self.0[index];
         match event.fact {
             Fact::MessageProcessed {
                 subject,
                 sequence,
                 consumer,
             } => {
-                let (id, place, at_us) = ((subject, sequence), usize::from(consumer).saturating_sub(1), event.at);
-                keep(&mut history.processed, ProcessedMessage { id, place, at_us });
+                let (id, index, at_us) = ((subject, sequence), usize::from(consumer).saturating_sub(1), event.at);
+                keep(
+                    &mut history.processed,
+                    ProcessedMessage {
+                        id,
+                        consumer_index: index,
+                        at_us,
+                    },
+                );
             }
             Fact::MessageDead { subject, sequence, .. } => keep(&mut history.dead, (subject, sequence)),
             Fact::MessageDropped { subject, sequence, .. } => {
@@ -74,7 +81,7 @@ impl OtherBrokerHistories {
     }
 }
 
-fn place_of(product: System) -> Option<usize> {
+fn index_of(product: System) -> Option<usize> {
     System::OTHER_BROKERS.iter().position(|other| *other == product)
 }
 

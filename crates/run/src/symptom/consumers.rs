@@ -82,12 +82,12 @@ fn failed_retry_writes(observed: &Observed) -> Vec<Symptom> {
         };
         let is_of_topic = Some(write.partition.topic) == observed.world.topic_id();
         let index = is_of_topic.then_some(write.partition.index);
-        let place = match index {
+        let partition_name = match index {
             Some(index) => format!("P{index}"),
             None => observed.world.names().partition(write.partition),
         };
         let records = unprocessed(observed, index.as_slice());
-        let mut sentence = format!("{what} {why}, and blocks {place}");
+        let mut sentence = format!("{what} {why}, and blocks {partition_name}");
         if records > 1 {
             sentence += &format!(": {} behind it", records_wait(records - 1));
         }

@@ -56,7 +56,7 @@ impl Style for Labels<'_> {
 
     fn node(&self, of: NodeId) -> String {
         match of {
-            NodeId::Broker(place) => format!("broker {}", self.names.brokers.of(BrokerId(place))),
+            NodeId::Broker(index) => format!("broker {}", self.names.brokers.of(BrokerId(index))),
             NodeId::External(number) if let Some(id) = self.names.dictionary.find_client_id(number) => {
                 format!("client “{}”", id.chars().take(40).collect::<String>())
             }

@@ -123,7 +123,7 @@ fn kind(event: &Event) -> (NodeId, Discriminant<Fact>, Option<(u8, bool)>) {
 /// The length of the pattern at the start of the chain, and the number of events after it that repeat it.
 fn repetition(chain: &[Event]) -> (usize, usize) {
     for pattern in 1..=LONGEST_PATTERN.min(chain.len() / TIMES) {
-        let repeats = |place: &usize| kind(&chain[*place]) == kind(&chain[place % pattern]);
+        let repeats = |index: &usize| kind(&chain[*index]) == kind(&chain[index % pattern]);
         let alike = (pattern..chain.len()).take_while(repeats).count() / pattern * pattern;
         if alike >= pattern * (TIMES - 1) {
             return (pattern, alike);

@@ -3,7 +3,7 @@
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
 use crate::symptom_marks::severity_ink;
-use partitura_draw::symbols::{CardPlaces, Consumer, ConsumerCard, Mood};
+use partitura_draw::symbols::{CardLayout, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::{Heat, Severity};
@@ -56,6 +56,6 @@ impl ConsumerLook {
             timeout: None,
         };
         let (shapes, right) = card.shapes(rect, mood == Mood::Works && self.notice.is_none());
-        (shapes, CardPlaces(rect).strip(right))
+        (shapes, CardLayout(rect).strip(right))
     }
 }

@@ -5,7 +5,7 @@ use super::Thing;
 use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
-use partitura_draw::{Ink, Rect, Shape, TagPlaces, Tile};
+use partitura_draw::{Ink, Rect, Shape, TagLayout, Tile};
 use std::mem::take;
 
 impl Sheet<'_> {
@@ -36,7 +36,7 @@ impl Sheet<'_> {
             let partition = name
                 .strip_prefix("leader of ")
                 .map(|index| format!("partition {index}"));
-            let place = |name: &str| {
+            let bounds_of = |name: &str| {
                 drawing
                     .targets
                     .iter()
@@ -44,8 +44,8 @@ impl Sheet<'_> {
                     .map(|(_, rect)| *rect)
             };
             let stand_in = partition
-                .filter(|_| place(name).is_none())
-                .and_then(|name| place(&name));
+                .filter(|_| bounds_of(name).is_none())
+                .and_then(|name| bounds_of(&name));
             drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
         }
         let marks = pointed.ringed_now();
@@ -57,14 +57,14 @@ impl Sheet<'_> {
         let taken = texts
             .filter_map(Shape::text_bounds)
             .chain(named.map(|tile| tile.rect.inset(-3.0)));
-        let mut places = TagPlaces::new(
+        let mut label_layout = TagLayout::new(
             Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0),
             taken.collect(),
         )
         .avoiding(take(&mut self.kept_clear));
-        drawing.tiles.iter_mut().for_each(|tile| places.name(tile));
+        drawing.tiles.iter_mut().for_each(|tile| label_layout.name(tile));
         for (near, text) in self.notes.drain(..) {
-            drawing.labels.extend(places.label(near, &text));
+            drawing.labels.extend(label_layout.label(near, &text));
         }
         for (name, label) in marks {
             let own = drawing.targets.iter().filter(|(other, _)| other == name);
@@ -76,7 +76,7 @@ impl Sheet<'_> {
             drawing.labels.extend(
                 label
                     .into_iter()
-                    .flat_map(|text| places.tied_label(rect.inset(-2.0), text)),
+                    .flat_map(|text| label_layout.tied_label(rect.inset(-2.0), text)),
             );
         }
     }

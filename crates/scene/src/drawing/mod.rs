@@ -21,7 +21,7 @@ pub(crate) use sheet::Sheet;
 pub use thing::{Click, Thing};
 
 use crate::choices::Choices;
-use crate::marks::MarkPlace;
+use crate::marks::MarkBounds;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_board::PartId;
@@ -91,12 +91,12 @@ pub struct Drawing {
     /// A text description of the picture, in whole sentences.
     pub sentences: Vec<String>,
     /// The names and bounds of the elements that a lesson step can highlight.
-    pub targets: Vec<MarkPlace>,
+    pub targets: Vec<MarkBounds>,
     /// The names of the elements that the current step highlights but the picture lacks.
     pub missing: Vec<String>,
     /// The parts of the design board, each with the bounds of a node that represents it. A part's first entry is its
     /// own node.
-    pub board_places: Vec<(PartId, Rect)>,
+    pub board_bounds: Vec<(PartId, Rect)>,
     /// The path of a record that does not fail, as pairs of an element's id and the next element's id.
     pub(crate) main_path: Vec<(String, String)>,
     /// The tiles of the records that keep their identity from one drawing to the next.
@@ -113,14 +113,17 @@ impl Drawing {
     /// Returns the index in `things` of the element that `key` moves the focus to from the element `id`, if any. The
     /// right arrow follows the main path.
     pub fn neighbour(&self, id: &str, key: ArrowKey) -> Option<usize> {
-        let place = |id: &str| self.things.iter().position(|thing| thing.id == id);
+        let index_of = |id: &str| self.things.iter().position(|thing| thing.id == id);
         match self
             .main_path
             .iter()
             .find(|(from, _)| from == id && key == ArrowKey::Right)
         {
-            Some((_, next)) => place(next),
-            None => key.next(self.things[place(id)?].rect, self.things.iter().map(|thing| thing.rect)),
+            Some((_, next)) => index_of(next),
+            None => key.next(
+                self.things[index_of(id)?].rect,
+                self.things.iter().map(|thing| thing.rect),
+            ),
         }
     }
 

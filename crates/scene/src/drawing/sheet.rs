@@ -171,7 +171,7 @@ impl<'r> Sheet<'r> {
     }
 
     /// Registers `rect` so that a lesson step can highlight it as `part NAME`.
-    pub(crate) fn part_place(&mut self, name: &str, rect: Rect) {
+    pub(crate) fn part_bounds(&mut self, name: &str, rect: Rect) {
         self.drawing.targets.push((format!("part {name}"), rect));
     }
 
@@ -183,7 +183,7 @@ impl<'r> Sheet<'r> {
     /// Adds a clickable element with the id `part-NAME`, which a step can highlight as `part NAME`. `description` is a
     /// sentence for its tooltip and for the picture's description.
     pub(crate) fn part(&mut self, name: &str, rect: Rect, description: String, click: Click) {
-        self.part_place(name, rect);
+        self.part_bounds(name, rect);
         self.say(description.clone());
         self.thing(format!("part-{name}"), rect, description, click);
     }
@@ -203,8 +203,8 @@ impl<'r> Sheet<'r> {
     }
 
     /// Makes a click on `rect` select the part `id` of the design board.
-    pub(crate) fn board_place(&mut self, id: PartId, rect: Rect) {
-        self.drawing.board_places.push((id, rect));
+    pub(crate) fn board_bounds(&mut self, id: PartId, rect: Rect) {
+        self.drawing.board_bounds.push((id, rect));
     }
 
     /// Adds a sentence to the picture's text description.

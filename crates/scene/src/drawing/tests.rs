@@ -48,7 +48,7 @@ pub(crate) fn text_faults(shapes: impl Iterator<Item = Shape>, sheet: Rect) -> V
 
 impl Drawing {
     /// The place of a target, such as `part db`.
-    pub(crate) fn place_of(&self, target: &str) -> Option<Rect> {
+    pub(crate) fn bounds_of(&self, target: &str) -> Option<Rect> {
         self.targets
             .iter()
             .find(|(name, _)| name == target)

@@ -28,7 +28,7 @@ pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
 
 /// Returns the lesson's position among the interview questions, from 1, and their count: `(2, 9)` is the second of
 /// nine. `None` if it is not one of them.
-pub fn place_before_interview(id: &str) -> Option<(usize, usize)> {
+pub fn interview_position(id: &str) -> Option<(usize, usize)> {
     let index = BEFORE_AN_INTERVIEW.iter().position(|known| *known == id)?;
     Some((index + 1, BEFORE_AN_INTERVIEW.len()))
 }
@@ -50,10 +50,7 @@ mod tests {
             None
         );
         assert_eq!(next("one-of-my-own", None), None);
-        assert_eq!(
-            place_before_interview("world-cup"),
-            Some((2, BEFORE_AN_INTERVIEW.len()))
-        );
+        assert_eq!(interview_position("world-cup"), Some((2, BEFORE_AN_INTERVIEW.len())));
     }
 
     #[test]

@@ -9,7 +9,7 @@ use partitura_draw::Rect;
 use tiny_sort::stable::sort_by;
 
 /// The name of an element that a lesson step can highlight, and its bounds in the picture in CSS pixels.
-pub type MarkPlace = (String, Rect);
+pub type MarkBounds = (String, Rect);
 
 /// One entry of a step's `highlight`, if it is about the picture.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,15 +49,15 @@ impl Pointed {
     }
 
     /// Returns the entries of `all` whose bounds the page needs, without duplicates and the largest first.
-    pub fn places(&self, all: &[MarkPlace]) -> Vec<MarkPlace> {
-        let mut places: Vec<MarkPlace> = Vec::new();
-        for place in all.iter().filter(|(name, _)| self.needs(name)) {
-            if !places.contains(place) {
-                places.push(place.clone());
+    pub fn needed_bounds(&self, all: &[MarkBounds]) -> Vec<MarkBounds> {
+        let mut needed: Vec<MarkBounds> = Vec::new();
+        for bounds in all.iter().filter(|(name, _)| self.needs(name)) {
+            if !needed.contains(bounds) {
+                needed.push(bounds.clone());
             }
         }
         // A small element must not be covered by the one that contains it.
-        sort_by(&mut places, |(_, a), (_, b)| (b.w * b.h).total_cmp(&(a.w * a.h)));
-        places
+        sort_by(&mut needed, |(_, a), (_, b)| (b.w * b.h).total_cmp(&(a.w * a.h)));
+        needed
     }
 }

@@ -150,7 +150,7 @@ pub struct LedgerRow {
     /// The record's own text, if it has one.
     pub value: Option<String>,
     /// Partition and offset, such as `P2 @ 41`.
-    pub place: String,
+    pub location: String,
     /// The time at which the record was sent.
     pub at_us: Micros,
     /// The event that put the record into the column.
@@ -212,7 +212,7 @@ pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow
             value: record
                 .and_then(|record| record.value)
                 .map(|value| texts.value_text(value).to_string()),
-            place: match line.offset {
+            location: match line.offset {
                 Some(offset) => format!("P{} @ {offset}", line.partition),
                 None => format!("P{}", line.partition),
             },

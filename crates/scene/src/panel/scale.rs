@@ -24,7 +24,7 @@ impl Scale {
 
     /// The slider position of a value, from 0 to [`WAY`].
     #[must_use]
-    pub fn place(self, value: u64) -> u32 {
+    pub fn position(self, value: u64) -> u32 {
         let above = value.clamp(self.min, self.max) - self.min;
         let part = if self.max == self.min {
             0.0
@@ -77,9 +77,9 @@ mod tests {
     fn a_small_range_is_linear_and_every_value_can_be_reached() {
         let scale = Scale { min: 1, max: 64 };
         for value in 1..=64 {
-            assert_eq!(scale.value(scale.place(value)), value);
+            assert_eq!(scale.value(scale.position(value)), value);
         }
-        assert_eq!(Scale { min: 3, max: 3 }.value(Scale { min: 3, max: 3 }.place(3)), 3);
+        assert_eq!(Scale { min: 3, max: 3 }.value(Scale { min: 3, max: 3 }.position(3)), 3);
     }
 
     #[test]
@@ -97,6 +97,6 @@ mod tests {
     #[test]
     fn values_out_of_range_are_clamped() {
         let scale = Scale { min: 5, max: 9 };
-        assert_eq!((scale.place(0), scale.place(100)), (0, WAY));
+        assert_eq!((scale.position(0), scale.position(100)), (0, WAY));
     }
 }

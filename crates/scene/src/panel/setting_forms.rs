@@ -64,7 +64,7 @@ pub fn example_of(setting: &Setting) -> Option<&'static str> {
 
 /// The index of the form that a value has.
 #[must_use]
-pub fn place_of(value: &str, forms: Forms) -> usize {
+pub fn index_of(value: &str, forms: Forms) -> usize {
     let head = |text: &'_ str| text.split(':').next().unwrap_or_default().len();
     // A value with several parts has a different form from its first part alone.
     let alike = |form: &str| {
@@ -87,7 +87,7 @@ mod tests {
         for setting in Setting::all() {
             for (index, (form, _)) in forms_of(setting).unwrap_or_default().iter().enumerate() {
                 assert_eq!(setting.canonical(form).as_deref(), Ok(*form), "{}", setting.name);
-                assert_eq!(place_of(form, forms_of(setting).unwrap_or_default()), index);
+                assert_eq!(index_of(form, forms_of(setting).unwrap_or_default()), index);
                 seen += 1;
             }
         }
@@ -105,7 +105,7 @@ mod tests {
     fn a_changed_number_keeps_the_form_of_the_value() {
         let words = |name, value| {
             let forms = forms_of(Setting::named(name).unwrap()).unwrap_or_default();
-            forms[place_of(value, forms)].1
+            forms[index_of(value, forms)].1
         };
         assert_eq!(words("key", "salt:12"), "salted");
         assert_eq!(words("retry.delays.ms", "exponential:50:2:3"), "exponential");

@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
-use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
+use partitura_engine::sim::{ExternalMetrics, ExternalRecordReport, ExternalTopicReport, RealRecordLocation, World};
 use partitura_engine::trace::{DeliveryOutcome, Repeat};
 use partitura_run::real_client;
 
@@ -44,9 +44,9 @@ pub struct VerdictRecord {
     /// The record's key, or `no key`.
     pub key: String,
     /// The record's topic, partition and offset, such as `orders-2 @ 41`.
-    pub place: String,
+    pub location: String,
     /// The location of the record's bytes; `None` if the log no longer has it.
-    pub content: Option<RealRecordPlace>,
+    pub content: Option<RealRecordLocation>,
     /// The event after which the record was lost.
     pub lost_by: Option<EventId>,
 }
@@ -134,7 +134,7 @@ impl VerdictRecord {
         Self {
             mark: record.subject.map(|subject| palette.mark(subject)),
             key: record.key.clone().unwrap_or_else(|| "no key".to_owned()),
-            place: format!("{}-{} @ {}", record.topic, record.partition, record.offset),
+            location: format!("{}-{} @ {}", record.topic, record.partition, record.offset),
             content: record.place,
             lost_by: record.lost_by,
         }

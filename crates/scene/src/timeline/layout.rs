@@ -17,7 +17,7 @@ pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
 }
 
 /// Returns the position of `at` on an axis of length `span`, from 0 to 1.
-pub fn place(at: Micros, span: Micros) -> f64 {
+pub fn position(at: Micros, span: Micros) -> f64 {
     if span == 0 {
         0.0
     } else {
@@ -27,7 +27,7 @@ pub fn place(at: Micros, span: Micros) -> f64 {
 
 /// Returns the position of `at` on an axis of length `span`, in percent, for use in CSS.
 pub fn percent(at: Micros, span: Micros) -> f64 {
-    place(at, span) * 100.0
+    position(at, span) * 100.0
 }
 
 /// The throughput and lag curves of the timeline, as points with coordinates from 0 to 1 and y pointing up.
@@ -58,7 +58,7 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     let per_second: Vec<u64> = (0..whole).map(mean).collect();
     let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
     let most_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
-    let x = |index: usize| place((index as u64 + 1) * width, span);
+    let x = |index: usize| position((index as u64 + 1) * width, span);
     let scaled = |value: u64, most: u64| if most == 0 { 0.0 } else { value as f64 / most as f64 };
     Curves {
         throughput: per_second
@@ -140,7 +140,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         width,
     };
     for (index, mark) in marks.iter().enumerate() {
-        let left = place(mark.at_us, span) * width - SYMBOL_PX / 2.0;
+        let left = position(mark.at_us, span) * width - SYMBOL_PX / 2.0;
         let spot = if is_symptom(mark) {
             rows.spot_for_symptom(mark, left)
         } else {
@@ -156,7 +156,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         let other_is_free = (0..ROWS).any(|other| other != spot.row && rows.free[other] <= left);
         let next = marks[index + 1..]
             .iter()
-            .map(|m| place(m.at_us, span) * width)
+            .map(|m| position(m.at_us, span) * width)
             .find(|next| *next > left + SYMBOL_PX);
         let end = spot.left + SYMBOL_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
         let next_is_far = next.is_none_or(|next| end < next - SYMBOL_PX / 2.0);
@@ -165,7 +165,7 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         rows.placed.push(PlacedMark {
             mark: mark.clone(),
             more: spot.more,
-            x: place(mark.at_us, span),
+            x: position(mark.at_us, span),
             shift_px: spot.left - left,
             label_px: None,
             row: spot.row,
@@ -218,26 +218,26 @@ impl Rows {
         let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SYMBOL_PX / 2.0;
         let is_symptom = |placed: &PlacedMark| is_symptom(&placed.mark);
         let fits_without_label =
-            |place: &&usize| end(&self.placed[**place]) <= left && !is_symptom(&self.placed[**place]);
-        if let Some(place) = lasts.iter().find(fits_without_label).copied() {
-            self.placed[place].labelled = false;
-            let row = self.placed[place].row;
+            |index: &&usize| end(&self.placed[**index]) <= left && !is_symptom(&self.placed[**index]);
+        if let Some(index) = lasts.iter().find(fits_without_label).copied() {
+            self.placed[index].labelled = false;
+            let row = self.placed[index].row;
             return Some(Spot { row, left, more: 0 });
         }
-        if let Some(place) = lasts.iter().find(|place| !is_symptom(&self.placed[**place])).copied() {
-            let gone = self.placed.remove(place);
+        if let Some(index) = lasts.iter().find(|index| !is_symptom(&self.placed[**index])).copied() {
+            let gone = self.placed.remove(index);
             return Some(Spot {
                 row: gone.row,
                 left,
                 more: gone.more + 1,
             });
         }
-        let is_same = |place: &&usize| {
-            let last = &self.placed[**place];
+        let is_same = |index: &&usize| {
+            let last = &self.placed[**index];
             last.mark.label == mark.label || is_at_once(&last.mark, mark)
         };
-        if let Some(place) = lasts.iter().find(is_same) {
-            let same = self.placed.remove(*place);
+        if let Some(index) = lasts.iter().find(is_same) {
+            let same = self.placed.remove(*index);
             self.placed.push(same);
             return None;
         }
@@ -395,7 +395,7 @@ mod tests {
         let placed = place_marks(&marks, 90 * SECOND, 1200.0);
         assert_eq!(placed.len(), marks.len());
         for pin in &placed {
-            assert!((pin.x - place(pin.mark.at_us, 90 * SECOND)).abs() < 1e-9, "{pin:?}");
+            assert!((pin.x - position(pin.mark.at_us, 90 * SECOND)).abs() < 1e-9, "{pin:?}");
         }
         let shifted: Vec<_> = placed.iter().filter(|pin| pin.shift_px > 0.0).collect();
         assert!(

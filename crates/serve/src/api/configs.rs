@@ -167,7 +167,7 @@ fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> Describ
             TYPES
                 .iter()
                 .position(|own| *own == type_name)
-                .map_or(0, |place| place as i8 + 1),
+                .map_or(0, |index| index as i8 + 1),
         )
 }
 

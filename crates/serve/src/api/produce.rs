@@ -85,7 +85,7 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
             .flat_map(|topic| &mut topic.partition_responses);
         for (result, own) in all.filter(|result| result.error_code == 0).zip(&produced.partitions) {
             fill(result, own, cx);
-            let places = produced
+            let record_errors = produced
                 .record_errors
                 .iter()
                 .filter(|(partition, _)| *partition == own.partition);
@@ -100,8 +100,8 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
             };
             let message = (own.error == ErrorCode::InvalidRecord).then(|| key_is_required(name()).into());
             let error = BatchIndexAndErrorMessage::default().with_batch_index_error_message(message);
-            result.record_errors = places
-                .map(|(_, place)| error.clone().with_batch_index(place.cast_signed()))
+            result.record_errors = record_errors
+                .map(|(_, index)| error.clone().with_batch_index(index.cast_signed()))
                 .collect();
         }
         Ok(response.with_throttle_time_ms(produced.throttle_ms.try_into().unwrap_or(i32::MAX)))

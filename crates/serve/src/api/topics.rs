@@ -58,7 +58,7 @@ fn creation(topic: &mut WantedTopic, cx: &Context) -> Change {
         ));
     }
     topic.assignments.sort_by_key(|own| own.partition_index);
-    if (topic.assignments.iter().zip(0..)).any(|(own, place)| own.partition_index != place) {
+    if (topic.assignments.iter().zip(0..)).any(|(own, position)| own.partition_index != position) {
         return misplaced("partitions should be a consecutive 0-based integer sequence");
     }
     keep_last(&mut topic.configs, |config| config.name.clone());
@@ -152,7 +152,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
     let mut topics = request.topics;
     topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
     let twice = keep_last(&mut topics, |topic| (topic.name.clone(), topic.topic_id));
-    let (mut results, mut deletions, mut places) = (Vec::new(), Vec::new(), BTreeMap::new());
+    let (mut results, mut deletions, mut index_by_name) = (Vec::new(), Vec::new(), BTreeMap::new());
     for topic in topics {
         let is_twice = twice.contains(&(topic.name.clone(), topic.topic_id));
         let id = match &topic.name {
@@ -171,7 +171,7 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
             }),
         };
         if let Ok(ForwardedRequest::DeleteTopic(name)) = &deletion
-            && let Some(index) = places.insert(name.clone(), deletions.len())
+            && let Some(index) = index_by_name.insert(name.clone(), deletions.len())
         {
             deletions[index] = Err(invalid(
                 "The provided topic name maps to an ID that was already supplied.",

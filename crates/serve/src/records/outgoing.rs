@@ -47,7 +47,7 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
     let codec = header.codec().ok_or_else(damaged)?;
     let plain = unpack(codec, packed, ServeLimits::UNPACKED_BYTES).map_err(|_| damaged())?;
     let mut left = (0..batch.records().len())
-        .map(|place| i64::from(batch.offset_delta(place)))
+        .map(|index| i64::from(batch.offset_delta(index)))
         .peekable();
     let kept = RecordBytes::all(&plain).filter(|record| left.next_if_eq(&record.offset_delta).is_some());
     let kept: Vec<&[u8]> = kept.map(|record| record.whole).collect();
@@ -58,18 +58,18 @@ fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchH
 /// Builds the header and record bytes of a transaction marker or a simulated client's batch. A coordinator's records
 /// have no serialized form, so its batches are empty.
 fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) -> i64) -> (BatchHeader, Vec<u8>) {
-    let places = if batch.coordinator_records().is_empty() {
+    let record_count = if batch.coordinator_records().is_empty() {
         batch.records().len()
     } else {
         0
     };
-    let base_timestamp_ms = millis(if places > 0 {
+    let base_timestamp_ms = millis(if record_count > 0 {
         batch.create_time_at(0)
     } else {
         batch.max_timestamp()
     });
     let mut records = Vec::new();
-    for (index, record) in batch.records().iter().enumerate().take(places) {
+    for (index, record) in batch.records().iter().enumerate().take(record_count) {
         let deltas = (
             batch.offset_delta(index),
             millis(batch.create_time_at(index)) - base_timestamp_ms,
@@ -102,7 +102,7 @@ fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) 
         producer_id: batch.sequence.map_or(-1, |sequence| sequence.producer_id.cast_signed()),
         producer_epoch: batch.sequence.map_or(-1, |sequence| sequence.epoch.cast_signed()),
         base_sequence: numbered.map_or(-1, |sequence| sequence.base.cast_signed()),
-        records: places as i32 + i32::from(batch.marker().is_some()),
+        records: record_count as i32 + i32::from(batch.marker().is_some()),
     };
     (header, records)
 }

@@ -220,9 +220,9 @@ async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Po
     api.ask(answer).await
 }
 
-async fn record(State(api): State<Arc<Api>>, Path((payload, place)): Path<(u64, u32)>) -> Response {
+async fn record(State(api): State<Arc<Api>>, Path((payload, index)): Path<(u64, u32)>) -> Response {
     let answer =
-        move |gateway: &mut Gateway, _: &Ports| match gateway.storage.payloads.record(PayloadId(payload), place) {
+        move |gateway: &mut Gateway, _: &Ports| match gateway.storage.payloads.record(PayloadId(payload), index) {
             Some(record) => Json(record).into_response(),
             None => failure(StatusCode::NOT_FOUND, "there is no such record"),
         };

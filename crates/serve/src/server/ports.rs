@@ -151,13 +151,13 @@ impl Ports {
         let mut notices = Vec::new();
         self.ports
             .resize_with(gateway.world().brokers().count(), || Port::Closed);
-        for (place, broker) in (0..self.ports.len()).zip((1..).map(BrokerId)) {
+        for (index, broker) in (0..self.ports.len()).zip((1..).map(BrokerId)) {
             let world = gateway.world();
             // A powered-off machine does not refuse connections, so its port stays open.
             let is_there =
                 world.is_there(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
             let port = self.port(broker);
-            self.ports[place] = match (std::mem::replace(&mut self.ports[place], Port::Closed), is_there) {
+            self.ports[index] = match (std::mem::replace(&mut self.ports[index], Port::Closed), is_there) {
                 (Port::Open(task), true) => Port::Open(task),
                 (Port::Open(task), false) => {
                     task.abort();

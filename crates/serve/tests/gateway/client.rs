@@ -200,9 +200,9 @@ pub(crate) fn record(key: &[u8], value: &str, after_ms: i64) -> Record {
 }
 
 pub(crate) fn batch(records: &[Record]) -> Bytes {
-    let numbered = records.iter().zip(0..).map(|(record, place)| Record {
-        offset: place.into(),
-        sequence: record.sequence + place,
+    let numbered = records.iter().zip(0..).map(|(record, index)| Record {
+        offset: index.into(),
+        sequence: record.sequence + index,
         ..record.clone()
     });
     let mut bytes = BytesMut::new();

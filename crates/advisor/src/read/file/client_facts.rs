@@ -149,9 +149,9 @@ impl<'r> ClientFacts<'r> {
             is_here && *known == name && fact.conditions == self.conditions && differs
         };
         if self.file.facts.iter().any(is_changed) {
-            let place = in_line(pair.line);
+            let location = in_line(pair.line);
             self.reading.caution(format!(
-                "{name} is set again{place}, and that value counts. If these are two files, paste them one by one."
+                "{name} is set again{location}, and that value counts. If these are two files, paste them one by one."
             ));
         }
         let shows_client = !(scope.is_for_both && OF_ALL_CLIENTS.contains(&name));

@@ -229,8 +229,8 @@ impl Container {
             };
             match kept_name(Role::Broker, &name).filter(|_| is_ignored) {
                 Some(name) => {
-                    let (place, right) = (in_line(pair.line), server.settings.notation.key(name));
-                    reading.caution(format!("This image ignores {}{place}. Write {right}.", pair.key));
+                    let (location, right) = (in_line(pair.line), server.settings.notation.key(name));
+                    reading.caution(format!("This image ignores {}{location}. Write {right}.", pair.key));
                 }
                 None => server.set(&name, pair, reading),
             }

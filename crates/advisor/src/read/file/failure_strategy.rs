@@ -13,19 +13,19 @@ pub(super) fn check<'p>(setting: impl Fn(&str) -> Option<&'p Pair>, reading: &mu
     let Some(strategy) = setting("failure-strategy").filter(|pair| pair.value == "delayed-retry-topic") else {
         return;
     };
-    let place = in_line(strategy.line);
+    let location = in_line(strategy.line);
     // A value that comes from a variable is unknown, so it gets no warning.
     let may_start_early = |pair: &Pair| pair.value == "earliest" || pair.value.contains("${");
     if !setting("auto.offset.reset").is_some_and(may_start_early) {
         reading.caution(format!(
-            "The channel with delayed-retry-topic{place} can lose records: its retry topics are read with \
+            "The channel with delayed-retry-topic{location} can lose records: its retry topics are read with \
              auto.offset.reset=latest. A restart before the first commit skips the retries that wait. Set \
              auto.offset.reset=earliest."
         ));
     }
     if setting("dead-letter-queue.topic").is_none() {
         reading.caution(format!(
-            "The channel with delayed-retry-topic{place} drops a record after its last attempt. Set \
+            "The channel with delayed-retry-topic{location} drops a record after its last attempt. Set \
              dead-letter-queue.topic."
         ));
     }

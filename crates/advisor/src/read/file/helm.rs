@@ -98,10 +98,10 @@ impl Chart {
 }
 
 pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
-    let places = documents
+    let candidates = documents
         .iter()
         .flat_map(|document| ["kafka.", "cp-kafka.", ""].map(|root| (root, document.at(root))));
-    for (root, values) in places.filter(|(_, values)| !values.get("enabled").is("false")) {
+    for (root, values) in candidates.filter(|(_, values)| !values.get("enabled").is("false")) {
         let is_named = !root.is_empty() || reading.file_name().is_some_and(|name| name.contains("kafka"));
         let has_brokers = values.get("brokers").text().parse::<u32>().is_ok();
         let has_overrides =
@@ -197,9 +197,9 @@ fn read_bitnami(values: &Tree, root: &str, reading: &mut Reading) {
         }
     }
     if values.get("configurationOverrides").exists() {
-        let place = in_line(values.get("configurationOverrides").line);
+        let location = in_line(values.get("configurationOverrides").line);
         reading.caution(format!(
-            "Bitnami's chart has no configurationOverrides. The settings{place} were not read."
+            "Bitnami's chart has no configurationOverrides. The settings{location} were not read."
         ));
     }
     server::declare(servers, reading);
@@ -322,9 +322,9 @@ fn configure(server: &mut Server, chart: Chart, values: &Tree, root: &str, readi
         };
         let pairs = configuration(&tree);
         let mut ignore = |versions: &str| {
-            let place = in_line(tree.line);
+            let location = in_line(tree.line);
             reading.caution(format!(
-                "The image shows Bitnami's chart {versions}, which ignores {key}. The settings{place} were not read."
+                "The image shows Bitnami's chart {versions}, which ignores {key}. The settings{location} were not read."
             ));
         };
         match chart {

@@ -57,7 +57,7 @@ struct ClientKey<'a> {
 impl<'a> ClientKey<'a> {
     fn parse(key: &'a str) -> Option<Self> {
         let separator = if is_variable(key) { '_' } else { '.' };
-        let starts = std::iter::once(0).chain(key.match_indices(separator).map(|(place, _)| place + 1));
+        let starts = std::iter::once(0).chain(key.match_indices(separator).map(|(index, _)| index + 1));
         let mut names = starts
             .take(16)
             .filter_map(|start| Some((start, NAMES.get(&relaxed(&key[start..]))?)));
@@ -150,9 +150,9 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
         .partition(|pair| kept_name(Role::Broker, &pair.key).is_some());
     if is_client {
         for pair in &of_brokers {
-            let place = in_line(pair.line);
+            let location = in_line(pair.line);
             reading.caution(format!(
-                "{}{place} is a setting of a broker or a topic. A client ignores it.",
+                "{}{location} is a setting of a broker or a topic. A client ignores it.",
                 pair.key
             ));
         }

@@ -174,12 +174,12 @@ impl Reading {
     }
 
     pub(super) fn unknown_value(&mut self, what: &str, pair: &Pair) {
-        let place = in_line(pair.line);
+        let location = in_line(pair.line);
         self.caution(match pair.is_unresolved() {
             true => {
-                format!("{what}{place} is not known: it comes from a variable or an expression. It was not checked.")
+                format!("{what}{location} is not known: it comes from a variable or an expression. It was not checked.")
             }
-            false => format!("{what}{place} has a value that is wrong, or not known here. It was not checked."),
+            false => format!("{what}{location} has a value that is wrong, or not known here. It was not checked."),
         });
     }
 

@@ -143,7 +143,7 @@ struct Module {
 impl Module {
     fn new(text: &str, body: &Body) -> Self {
         let mut module = Self {
-            line_starts: text.match_indices('\n').map(|(place, _)| place + 1).collect(),
+            line_starts: text.match_indices('\n').map(|(offset, _)| offset + 1).collect(),
             values: BTreeMap::new(),
         };
         let defaults = body.get_blocks("variable").filter_map(|block| {

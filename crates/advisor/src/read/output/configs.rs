@@ -154,11 +154,11 @@ impl<'a> Reader<'a> {
         let Some(front) = starts.iter().find_map(|title| start.strip_suffix(title)) else {
             return false;
         };
-        let is_verb = |(place, _): &(usize, &str)| matches!(rest.as_bytes().get(place + 4), None | Some(b':' | b' '));
-        let Some((place, _)) = rest.match_indices(" are").find(is_verb) else {
+        let is_verb = |(offset, _): &(usize, &str)| matches!(rest.as_bytes().get(offset + 4), None | Some(b':' | b' '));
+        let Some((offset, _)) = rest.match_indices(" are").find(is_verb) else {
             return false;
         };
-        let (entity, settings) = (&rest[..place], rest[place + 4..].trim_start_matches(':'));
+        let (entity, settings) = (&rest[..offset], rest[offset + 4..].trim_start_matches(':'));
         let (kind, name) = entity.split_once([' ', ':']).unwrap_or((entity, ""));
         let name = name.trim_matches(['\'', '"']);
         let has_defaults = start.ends_with("All c");

@@ -156,7 +156,7 @@ fn left_out_table(header: &Header, command: &Command) -> Option<&'static str> {
     if header.is(&["TOPIC", "LAG"]) {
         return Some("a table of lags without their partitions");
     }
-    if header.place("GROUP") != Some(0) {
+    if header.column_index("GROUP") != Some(0) {
         return header
             .has_all(&["PARTITION", "NEW-OFFSET"])
             .then_some("a table of offsets that were reset");
@@ -263,14 +263,14 @@ impl GroupTable {
         read.is_some()
     }
 
-    fn owner_place(&self) -> Option<usize> {
-        OWNER_COLUMNS.iter().find_map(|name| self.header.place(name))
+    fn owner_column(&self) -> Option<usize> {
+        OWNER_COLUMNS.iter().find_map(|name| self.header.column_index(name))
     }
 
     /// Parses `cells` as a row of offsets, assuming that the group name takes `1 + extra` cells because it contains
     /// spaces.
     fn offset_row<'r>(&self, cells: &'r [&'r str], extra: usize) -> Option<OffsetRow<'r>> {
-        let cell = |name: &str| cells.get(self.header.place(name)? + extra).copied();
+        let cell = |name: &str| cells.get(self.header.column_index(name)? + extra).copied();
         let offset = |names: [&str; 2]| values::offset(names.into_iter().find_map(cell)?);
         let committed = offset(["CURRENT-OFFSET", "CONSUMER-OFFSET"])?;
         let end = offset(["LOG-END-OFFSET", "NEWEST-OFFSET"])?;
@@ -293,8 +293,8 @@ impl GroupTable {
         };
         let group = self
             .header
-            .place("GROUP")
-            .map(|place| cells[place..=place + extra].join(" "));
+            .column_index("GROUP")
+            .map(|column| cells[column..=column + extra].join(" "));
         Some(OffsetRow {
             group,
             partition,
@@ -305,14 +305,14 @@ impl GroupTable {
                 member: None,
             },
             owner: self
-                .owner_place()
-                .and_then(|place| cells.get(place + extra..))
+                .owner_column()
+                .and_then(|column| cells.get(column + extra..))
                 .unwrap_or_default(),
         })
     }
 
     fn read_offsets(&self, cells: &[&str], found: &mut Found) -> Option<()> {
-        let has_group = self.header.place("GROUP") == Some(0);
+        let has_group = self.header.column_index("GROUP") == Some(0);
         if self.header.has("GROUP") && !has_group {
             return None;
         }
@@ -333,7 +333,7 @@ impl GroupTable {
         // rpk leaves the cells empty if there is no owner. In Kafka's tool, a complete member id is followed by its
         // host.
         reading.lacks_owners |= match row.owner {
-            [] => self.tool != RPK || self.owner_place().is_none(),
+            [] => self.tool != RPK || self.owner_column().is_none(),
             [id] => self.has_host && owner.is_some() && !id.contains('/') && !has_random_part(id),
             _ => false,
         };
@@ -345,7 +345,7 @@ impl GroupTable {
 
     fn read_touching_offsets(&self, row: &str, found: &mut Found) -> Option<()> {
         let cells = self.header.cells_by_position(row)?;
-        let cell = |name| cells.get(self.header.place(name)?).copied();
+        let cell = |name| cells.get(self.header.column_index(name)?).copied();
         adds_up(cell("CURRENT-OFFSET")?, cell("LOG-END-OFFSET")?, cell("LAG")?)
             .then(|| self.read_offsets(&cells, found))?
     }
@@ -358,8 +358,8 @@ impl GroupTable {
             .iter()
             .skip(1)
             .position(|cell| cell.starts_with('/'))
-            .map(|place| place + 1);
-        let host = with_slash.or(self.header.place("HOST"))?;
+            .map(|column| column + 1);
+        let host = with_slash.or(self.header.column_index("HOST"))?;
         let after_host = cells.get(host + 1..)?;
         let count = |cell: &&str| values::member_count(cell);
         let partitions = after_host

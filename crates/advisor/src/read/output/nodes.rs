@@ -53,7 +53,7 @@ pub(super) fn table(header: &Header) -> Option<Section> {
         QUORUM
     } else if header.has("IS-ALIVE") {
         "rpk"
-    } else if header.place("ID") != Some(0) {
+    } else if header.column_index("ID") != Some(0) {
         return None;
     } else if header.has_all(&["HOST", "PORT", "ENDPOINT-TYPE"]) {
         "kafka-cluster"
@@ -79,7 +79,7 @@ impl NodeTable {
         let Some(id) = cells.first().and_then(|id| values::node(id.trim_end_matches('*'))) else {
             return false;
         };
-        let cell = |name| cells.get(self.header.place(name)?).copied();
+        let cell = |name| cells.get(self.header.column_index(name)?).copied();
         let has_port = cell("PORT")
             .or_else(|| Some(cell("ADDRESS")?.rsplit_once(':')?.1))
             .is_some_and(|port| port.parse::<u16>().is_ok());

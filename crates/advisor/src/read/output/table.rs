@@ -59,22 +59,22 @@ impl Header {
         let name = |word: &&str| word.trim_end_matches(',').to_ascii_uppercase().replace('_', "-");
         let names: Vec<String> = words.iter().map(name).collect();
         // A prefix can have the same words in small letters, such as the name of a container.
-        let is_first = |place: &usize| {
-            FIRST_COLUMNS.contains(&names[*place].as_str()) && words[*place].starts_with(char::is_uppercase)
+        let is_first = |index: &usize| {
+            FIRST_COLUMNS.contains(&names[*index].as_str()) && words[*index].starts_with(char::is_uppercase)
         };
-        let mut place = (0..words.len()).find(is_first)?;
+        let mut index = (0..words.len()).find(is_first)?;
         let position = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize;
-        let start = position(words[place]);
+        let start = position(words[index]);
         let mut columns = Vec::new();
-        while let Some(name) = names.get(place) {
+        while let Some(name) = names.get(index) {
             let is_here =
-                |(parts, _): &&(&[&str], &str)| names.get(place..place + parts.len()).is_some_and(|own| own == *parts);
+                |(parts, _): &&(&[&str], &str)| names.get(index..index + parts.len()).is_some_and(|own| own == *parts);
             let (length, name) = OTHER_NAMES
                 .iter()
                 .find(is_here)
                 .map_or((1, name.as_str()), |(parts, name)| (parts.len(), name));
-            columns.push((name.to_owned(), position(words[place]) - start));
-            place += length;
+            columns.push((name.to_owned(), position(words[index]) - start));
+            index += length;
         }
         (2..=MAX_COLUMNS)
             .contains(&columns.len())
@@ -93,12 +93,12 @@ impl Header {
     }
 
     /// Returns the zero-based index of the column `name`.
-    pub(super) fn place(&self, name: &str) -> Option<usize> {
+    pub(super) fn column_index(&self, name: &str) -> Option<usize> {
         self.columns.iter().position(|(own, _)| own == name)
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
-        self.place(name).is_some()
+        self.column_index(name).is_some()
     }
 
     pub(super) fn has_all(&self, names: &[&str]) -> bool {

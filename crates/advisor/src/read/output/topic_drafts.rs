@@ -9,7 +9,7 @@ use tiny_sort::stable::sort_by_key;
 #[derive(Default)]
 pub(super) struct TopicDrafts {
     drafts: Vec<TopicDraft>,
-    places: BTreeMap<String, usize>,
+    index_by_name: BTreeMap<String, usize>,
     /// The index in `drafts` of the topic that the last line was about.
     pub(super) current: Option<usize>,
     /// Whether a later description of a topic has replaced an earlier one.
@@ -30,10 +30,10 @@ impl TopicDrafts {
     /// is not valid.
     fn draft(&mut self, name: &str) -> Option<&mut TopicDraft> {
         if self.current_name() != Some(name) {
-            let place = match self.places.get(values::topic_name(name)?) {
-                Some(place) => *place,
+            let index = match self.index_by_name.get(values::topic_name(name)?) {
+                Some(index) => *index,
                 None => {
-                    self.places.insert(name.to_owned(), self.drafts.len());
+                    self.index_by_name.insert(name.to_owned(), self.drafts.len());
                     self.drafts.push(TopicDraft {
                         topic: Topic::new(name, Notation::default()),
                         partitions: Vec::new(),
@@ -42,7 +42,7 @@ impl TopicDrafts {
                     self.drafts.len() - 1
                 }
             };
-            self.current = Some(place);
+            self.current = Some(index);
         }
         self.drafts.get_mut(self.current?)
     }
@@ -52,13 +52,13 @@ impl TopicDrafts {
     }
 
     pub(super) fn has_partitions(&self, name: &str) -> bool {
-        self.places
+        self.index_by_name
             .get(name)
-            .is_some_and(|place| !self.drafts[*place].partitions.is_empty())
+            .is_some_and(|index| !self.drafts[*index].partitions.is_empty())
     }
 
     pub(super) fn partition_count(&self, name: &str) -> Option<u32> {
-        self.drafts[*self.places.get(name)?].topic.partition_count
+        self.drafts[*self.index_by_name.get(name)?].topic.partition_count
     }
 
     /// Adds what a line says about a whole topic. Returns whether its name is valid.
@@ -123,8 +123,8 @@ impl TopicDrafts {
 fn is_consistent(partition: &Partition) -> bool {
     let replicas = &partition.replicas;
     let are_replicas = |nodes: &[NodeNumber]| {
-        let mut places = nodes.iter().enumerate();
-        places.all(|(index, node)| replicas.contains(node) && !nodes[..index].contains(node))
+        let mut indexed = nodes.iter().enumerate();
+        indexed.all(|(index, node)| replicas.contains(node) && !nodes[..index].contains(node))
     };
     let isr = partition.isr.as_deref().unwrap_or_default();
     values::is_partition_index(partition.index)

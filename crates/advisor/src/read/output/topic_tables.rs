@@ -27,7 +27,7 @@ enum Rows {
 
 impl<'a> Reader<'a> {
     pub(super) fn topic_table(&mut self, header: &Header) -> Option<Section> {
-        let has_partitions = header.place("PARTITION") == Some(0) && header.has_all(&["LEADER", "REPLICAS"]);
+        let has_partitions = header.column_index("PARTITION") == Some(0) && header.has_all(&["LEADER", "REPLICAS"]);
         let is_kafkactl_settings = header.is(&["CONFIG", "VALUE"]);
         // Old versions of rpk print the settings inside the summary.
         let is_old_rpk_settings =
@@ -42,7 +42,8 @@ impl<'a> Reader<'a> {
         }
         self.close_section();
         let name = self.found.topic_name(self.command.topic());
-        let is_kafkactl = is_kafkactl_settings || header.has("OLDEST-OFFSET") || header.place("TOPIC") == Some(0);
+        let is_kafkactl =
+            is_kafkactl_settings || header.has("OLDEST-OFFSET") || header.column_index("TOPIC") == Some(0);
         Some(Section::Topics(TopicTable {
             tool: if is_kafkactl { KAFKACTL } else { RPK },
             header: header.clone(),
@@ -184,9 +185,9 @@ fn is_setting_name(word: &str) -> bool {
 
 fn partition(header: &Header, cells: &[&str], found: &mut Found) -> Option<Partition> {
     let index = values::partition_index(cells[0])?;
-    let place = header.place("LEADER")?;
+    let leader_column = header.column_index("LEADER")?;
     if header.has("OLDEST-OFFSET") {
-        return kafkactl_partition(index, cells.get(place..)?);
+        return kafkactl_partition(index, cells.get(leader_column..)?);
     }
     // A column before the replica lists can be empty, so the lists are found by their brackets, not by column index.
     let mut lists = cells
@@ -200,7 +201,7 @@ fn partition(header: &Header, cells: &[&str], found: &mut Found) -> Option<Parti
     }
     Some(Partition {
         index,
-        leader: values::leader(cells.get(place)?)?,
+        leader: values::leader(cells.get(leader_column)?)?,
         replicas,
         isr: second.filter(|_| header.has("IN-SYNC-REPLICAS")),
         ..Partition::default()

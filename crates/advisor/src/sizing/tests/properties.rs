@@ -20,9 +20,9 @@ fn place(input: &SizingInput, inputs: &mut SizingInputs, at: f64) {
 /// Each input is at its default, at an end of its range, or anywhere between.
 fn any_inputs() -> impl Strategy<Value = SizingInputs> {
     let at = prop_oneof![6 => Just(None), 1 => Just(Some(0.0)), 1 => Just(Some(1.0)), 6 => (0.0..1.0).prop_map(Some)];
-    prop::collection::vec(at, SizingInput::ALL.len()).prop_map(|places| {
+    prop::collection::vec(at, SizingInput::ALL.len()).prop_map(|indices| {
         let mut inputs = SizingInputs::default();
-        for (input, at) in SizingInput::ALL.iter().zip(places) {
+        for (input, at) in SizingInput::ALL.iter().zip(indices) {
             at.into_iter().for_each(|at| place(input, &mut inputs, at));
         }
         inputs

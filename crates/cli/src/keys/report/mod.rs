@@ -169,7 +169,7 @@ impl Report {
         };
         let name = |at: KeyAt| keys.key(at).to_owned();
         let computed = shares(keys, numbers.now);
-        let in_file = import.places.shares(keys, numbers.now);
+        let in_file = import.key_partitions.shares(keys, numbers.now);
         let whole = keys.total().weight;
         let top = keys.top(numbers.most).into_iter().map(|at| {
             let Tally { rows, weight } = keys.tally(at);
@@ -179,7 +179,7 @@ impl Report {
                 weight: Some(decimal(weight)),
                 share_permille: (weight * 1000).checked_div(whole).unwrap_or(0) as u32,
                 partition: keys.partition(at, numbers.now),
-                partitions_in_file: import.places.of(at).collect(),
+                partitions_in_file: import.key_partitions.of(at).collect(),
                 partition_then: numbers.then.map(|then| keys.partition(at, then)),
             }
         });
@@ -224,8 +224,8 @@ impl Report {
                 fits_until: hot.fits_until,
             }),
             now: Spread::of(in_file.as_ref().unwrap_or(&computed)),
-            in_file: import.places.sentences(),
-            keys_in_several: import.places.keys_in_several(),
+            in_file: import.key_partitions.sentences(),
+            keys_in_several: import.key_partitions.keys_in_several(),
             partitioner: partitioner.hash.name(),
             partitioner_source: partitioner.source.name(),
             about_partitioner: partitioner.sentence(keys),
@@ -259,11 +259,11 @@ impl Then {
     fn of(import: &Import, numbers: For, to: u32) -> Self {
         let (keys, from) = (&import.keys, numbers.now);
         let moved = moved(keys, from, to);
-        let places = keys
+        let key_partitions = keys
             .top(keys.len())
             .into_iter()
             .map(|at| (at, keys.partition(at, from), keys.partition(at, to)));
-        let moves = places.filter(|(_, from, to)| from != to).take(numbers.most);
+        let moves = key_partitions.filter(|(_, from, to)| from != to).take(numbers.most);
         Self {
             spread: Spread::of(&shares(keys, to)),
             moved_keys: moved.keys,

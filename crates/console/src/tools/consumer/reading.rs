@@ -99,9 +99,9 @@ impl ConsoleReader {
                 ));
             }
             self.count = part.before;
-            for place in part.places.clone() {
+            for index in part.indexes.clone() {
                 self.count += 1;
-                match self.formatter.print(call, &Shown::from_printed(call, part, place)) {
+                match self.formatter.print(call, &Shown::from_printed(call, part, index)) {
                     Err(thrown) if self.skips_errors => {
                         call.log("ERROR", "Error processing message, skipping this message: ", LOGGER);
                         call.err(&thrown.trace());

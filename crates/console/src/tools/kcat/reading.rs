@@ -107,11 +107,11 @@ fn is_aborted(log: &Log, entry: &LogEntry) -> bool {
 }
 
 impl KcatReader {
-    fn text(&self, call: &Call, partition: &TopicPartition, entry: &LogEntry, place: usize) -> (String, bool) {
+    fn text(&self, call: &Call, partition: &TopicPartition, entry: &LogEntry, record_index: usize) -> (String, bool) {
         let state = call.state(partition);
-        let shown = Shown::from_entry(call, state.map(|(id, _)| id), entry, place);
+        let shown = Shown::from_entry(call, state.map(|(id, _)| id), entry, record_index);
         let (time, index, offset) = (
-            START_MS + entry.batch.timestamp_at(place) / 1_000,
+            START_MS + entry.batch.timestamp_at(record_index) / 1_000,
             partition.index,
             shown.offset,
         );
@@ -150,7 +150,7 @@ impl KcatReader {
                 Some('k') => shown.key.as_deref().unwrap_or(self.null).to_owned(),
                 Some('s') => shown.value.as_deref().unwrap_or(self.null).to_owned(),
                 Some('K') => shown.key.as_ref().map_or(-1, |key| key.len() as i64).to_string(),
-                Some('S') => shown.value_bytes(&entry.batch.records()[place]).to_string(),
+                Some('S') => shown.value_bytes(&entry.batch.records()[record_index]).to_string(),
                 Some('h') => joined(shown.headers.iter().map(|header| header.replacen(':', "=", 1)), ","),
                 Some(other) => other.to_string(),
             };
@@ -176,7 +176,7 @@ impl KcatReader {
             } else {
                 entry.batch.records().len()
             };
-            for record in entry.place_of(from)..records {
+            for record in entry.index_of(from)..records {
                 let (text, is_made_up) = self.text(call, &partition, entry, record);
                 call.print(&text);
                 if is_made_up && !std::mem::replace(&mut self.has_explained, true) {
@@ -197,10 +197,12 @@ impl KcatReader {
 
 impl Job for KcatReader {
     fn poll(&mut self, call: &mut Call) -> Outcome {
-        for place in 0..self.positions.len() {
-            if self.read(call, place)? && !std::mem::replace(&mut self.positions[place].is_at_end, true) {
+        for position_index in 0..self.positions.len() {
+            if self.read(call, position_index)?
+                && !std::mem::replace(&mut self.positions[position_index].is_at_end, true)
+            {
                 let exits = self.ends && self.positions.iter().all(|position| position.is_at_end);
-                let Position { partition, next, .. } = &self.positions[place];
+                let Position { partition, next, .. } = &self.positions[position_index];
                 let (topic, index, end) = (&partition.topic, partition.index, if exits { ": exiting" } else { "" });
                 if !self.is_quiet {
                     call.err(&format!(

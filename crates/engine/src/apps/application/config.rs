@@ -369,15 +369,15 @@ impl RetryDelays {
 
     /// Returns the delay after `attempts` failed attempts (1 or more), or `None` if the delays are used up.
     pub fn after(&self, attempts: u32) -> Option<Micros> {
-        let place = attempts.checked_sub(1)?;
+        let index = attempts.checked_sub(1)?;
         match self {
-            RetryDelays::Listed(listed) => listed.get(place as usize).copied(),
+            RetryDelays::Listed(listed) => listed.get(index as usize).copied(),
             RetryDelays::Exponential {
                 first_us,
                 factor,
                 count,
-            } => (place < u32::from(*count)).then(|| {
-                let times = u64::from(*factor).saturating_pow(place);
+            } => (index < u32::from(*count)).then(|| {
+                let times = u64::from(*factor).saturating_pow(index);
                 first_us.saturating_mul(times).min(Self::LONGEST_US)
             }),
         }

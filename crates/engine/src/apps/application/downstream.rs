@@ -63,7 +63,7 @@ pub(crate) struct Downstream {
     down: bool,
     dedup: bool,
     poison_subjects: Vec<(KeyId, bool)>,
-    poison_places: Vec<(u16, Offset, bool)>,
+    poison_offsets: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
     /// The records that the application has handled, in all partitions that it reads.
@@ -92,7 +92,7 @@ impl Downstream {
         !self.down
             && self.failure_percent == 0
             && self.poison_subjects.is_empty()
-            && self.poison_places.is_empty()
+            && self.poison_offsets.is_empty()
             && self.keys.is_empty()
     }
 
@@ -113,8 +113,8 @@ impl Downstream {
 
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the
     /// record kills the process.
-    pub(crate) fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, places: Vec<(u16, Offset, bool)>) {
-        (self.poison_subjects, self.poison_places) = (subjects, places);
+    pub(crate) fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, offsets: Vec<(u16, Offset, bool)>) {
+        (self.poison_subjects, self.poison_offsets) = (subjects, offsets);
     }
 
     /// Decides the outcome of an attempt to process a record, given its original partition and offset. Draws a random
@@ -131,10 +131,10 @@ impl Downstream {
             .find(|(subject, _)| *subject == record.subject);
         let here =
             |(partition, offset, _): &&(u16, Offset, bool)| (first_at.0.index, first_at.1) == (*partition, *offset);
-        let by_place = self.poison_places.iter().find(here);
+        let by_offset = self.poison_offsets.iter().find(here);
         let kills = by_subject
             .map(|(_, crash)| *crash)
-            .or(by_place.map(|(.., crash)| *crash));
+            .or(by_offset.map(|(.., crash)| *crash));
         match kills {
             Some(true) => AttemptOutcome::Crash,
             Some(false) => AttemptOutcome::Failed(FailureWhy::Poison),

@@ -42,7 +42,7 @@ impl DeadLetters {
     /// The maximum number of dead letters that an application holds.
     const MAX: usize = 1_000;
 
-    fn place(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
+    fn index_of(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
         let here = |letter: &HeldDeadLetter| (letter.partition, letter.offset) == (partition, offset);
         self.letters.iter().position(here)
     }
@@ -67,7 +67,7 @@ impl ConsumerApp {
             self.consumer
                 .store_offset(hand.slot, hand.offset + 1, hand.leader_epoch);
             let Some(headers) = hand.headers else { continue };
-            if self.state.letters.place(hand.partition, hand.offset).is_some() {
+            if self.state.letters.index_of(hand.partition, hand.offset).is_some() {
                 continue;
             }
             ctx.record(Fact::DeadLetterTaken {
@@ -124,15 +124,15 @@ impl ConsumerApp {
 
     /// Removes a dead letter whose redrive was acknowledged, and commits as far as possible.
     pub(super) fn redriven(&mut self, partition: PartitionId, offset: Offset, now: Micros) {
-        if let Some(place) = self.state.letters.place(partition, offset) {
-            self.state.letters.letters.remove(place);
+        if let Some(index) = self.state.letters.index_of(partition, offset) {
+            self.state.letters.letters.remove(index);
         }
         self.commit_redriven(now);
     }
 
     /// Keeps holding a dead letter whose redrive has failed, so that it can be redriven again.
     pub(super) fn redrive_failed(&mut self, partition: PartitionId, offset: Offset) {
-        if let Some(index) = self.state.letters.place(partition, offset) {
+        if let Some(index) = self.state.letters.index_of(partition, offset) {
             self.state.letters.letters[index].is_leaving = false;
         }
     }

@@ -29,7 +29,7 @@ pub struct PrintedRecords {
     /// The records' batch.
     pub entry: LogEntry,
     /// The records' indexes in the batch.
-    pub places: Range<usize>,
+    pub indexes: Range<usize>,
 }
 
 /// The output of a console consumer.
@@ -88,7 +88,7 @@ impl ConsumerApp {
                 before: self.printer.count,
                 partition: run.partition,
                 entry: run.entry.clone(),
-                places: run.from as usize..run.to as usize,
+                indexes: run.from as usize..run.to as usize,
             });
             self.printer.count += u64::from(run.to - run.from);
             for record in run

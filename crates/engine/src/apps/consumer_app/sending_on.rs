@@ -181,7 +181,7 @@ impl ConsumerApp {
             return;
         };
         match stored {
-            Ok(place) => self.on_retry_write_stored(index, place, ctx),
+            Ok(stored_at) => self.on_retry_write_stored(index, stored_at, ctx),
             Err(exception) => self.on_retry_write_failed(index, exception, ctx),
         }
         if self.has_workers() {

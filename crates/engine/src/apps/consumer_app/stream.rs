@@ -134,10 +134,10 @@ impl ConsumerApp {
         if application.stream.restore != Restore::Internal {
             return;
         }
-        let place = application.written_topics().count();
+        let changelog_index = application.written_topics().count();
         for change in changes {
             let route = (Partitioning::Index(from.index), None);
-            self.send_to(place, route, record_of(change), Some(change.timestamp), ctx);
+            self.send_to(changelog_index, route, record_of(change), Some(change.timestamp), ctx);
         }
     }
 

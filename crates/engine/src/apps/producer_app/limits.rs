@@ -108,7 +108,7 @@ impl SourceLimits {
                     next_ns: 0,
                     queue: VecDeque::new(),
                 },
-                |place| old.remove(place),
+                |index| old.remove(index),
             );
             limit.apart_ns = apart_ns;
             limit.next_ns = limit.next_ns.min(now * 1000 + apart_ns);

@@ -61,17 +61,17 @@ impl ProducerApp {
         }
     }
 
-    /// Configures which records the application generates. `place` is its index among the producers of its topic.
+    /// Configures which records the application generates. `index` is its index among the producers of its topic.
     /// `limits` are in records per second, and `listed` is sorted by time.
     pub(crate) fn configure(
         &mut self,
-        (workload, place): (&Workload, usize),
+        (workload, index): (&Workload, usize),
         keying: Keying,
         limits: &[(KeyId, u32)],
         listed: Vec<(Micros, ListedRecord)>,
     ) {
         (self.kind, self.value_bytes) = (workload.source, workload.value_bytes);
-        (self.keying, self.timestamps) = (keying, workload.timestamp_rule(place));
+        (self.keying, self.timestamps) = (keying, workload.timestamp_rule(index));
         (self.awaits_answers, self.listed) = (workload.awaits_answers, listed.into());
         self.limits.set(limits, 0);
     }

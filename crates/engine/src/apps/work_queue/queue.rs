@@ -143,8 +143,8 @@ impl WorkQueue {
 
     /// Deletes the message if this delivery is still valid.
     fn acknowledge(&mut self, receipt: Receipt, worker: u8, message: WaitingMessage, ctx: &mut Ctx) {
-        let place = self.in_flight.binary_search_by_key(&receipt, |held| held.receipt);
-        let held = place.ok().and_then(|place| self.in_flight.remove(place));
+        let index = self.in_flight.binary_search_by_key(&receipt, |held| held.receipt);
+        let held = index.ok().and_then(|index| self.in_flight.remove(index));
         let step = if held.is_some() {
             WorkStep::Deleted
         } else {

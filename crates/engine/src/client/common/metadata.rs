@@ -208,8 +208,8 @@ impl Metadata {
     }
 
     /// Returns the index of a subscribed topic in `names`, or 0 if it is not found.
-    pub(crate) fn place_of(&self, topic: TopicId, names: &[Arc<str>]) -> usize {
-        let is_it = |place: &usize| self.topic(&names[*place]).is_some_and(|(id, _)| id == topic);
+    pub(crate) fn index_of(&self, topic: TopicId, names: &[Arc<str>]) -> usize {
+        let is_it = |index: &usize| self.topic(&names[*index]).is_some_and(|(id, _)| id == topic);
         (1..names.len()).find(is_it).unwrap_or(0)
     }
 

@@ -128,7 +128,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter()
-            .filter(|owned| owned.place == PositionState::Known);
+            .filter(|owned| owned.position_state == PositionState::Known);
         let owned = owned.filter(|_| self.membership.generation.is_some() || !self.is_subscribed);
         let when = self.config.auto_commit_when;
         let offset = |owned: &Owned| {

@@ -112,7 +112,7 @@ impl Fetcher {
         for (slot, owned) in self.owned.iter_mut().enumerate() {
             if topic.is_none_or(|topic| topic == owned.id.topic) {
                 self.completed.retain(|fetch| fetch.slot != slot);
-                (owned.place, owned.reset) = (PositionState::Reset, Some(to));
+                (owned.position_state, owned.reset) = (PositionState::Reset, Some(to));
                 owned.fetched = owned.position;
             }
         }
@@ -159,7 +159,7 @@ impl Fetcher {
             {
                 owned.position_epoch = Some(entry.leader_epoch);
                 // A batch may begin before the position: brokers send whole batches.
-                let from = entry.place_of(owned.position);
+                let from = entry.index_of(owned.position);
                 let records = if fetch.aborted.has(entry, ctx) {
                     0
                 } else {
@@ -217,8 +217,8 @@ impl Fetcher {
             .iter()
             .filter(|entry| !fetch.aborted.has(entry, ctx));
         entries.find_map(|entry| {
-            let place = entry.place_of(self.owned[slot].position);
-            (place < entry.batch.records().len()).then(|| entry.batch.timestamp_at(place))
+            let index = entry.index_of(self.owned[slot].position);
+            (index < entry.batch.records().len()).then(|| entry.batch.timestamp_at(index))
         })
     }
 }
@@ -226,7 +226,7 @@ impl Fetcher {
 impl Owned {
     /// Whether the partition can be fetched now. Its buffer must be empty.
     fn is_fetchable(&self, now: Micros) -> bool {
-        self.place == PositionState::Known
+        self.position_state == PositionState::Known
             && self.fetched == self.position
             && self.retry_at <= now
             && self.paused_until <= now
@@ -301,7 +301,7 @@ impl Consumer {
             // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
-            let is_stale = owned.fetched != owned.position || owned.place != PositionState::Known;
+            let is_stale = owned.fetched != owned.position || owned.position_state != PositionState::Known;
             // Only a response for the current position may move it ("the fetched offset does not match the current
             // offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
@@ -331,7 +331,7 @@ impl Consumer {
                             start,
                         });
                     }
-                    self.fetcher.owned[slot].place = PositionState::Reset;
+                    self.fetcher.owned[slot].position_state = PositionState::Reset;
                 }
                 error => {
                     if error.is_refusal() {
@@ -358,7 +358,7 @@ impl Consumer {
         let owned = &mut self.fetcher.owned[slot];
         let Some(to) = divergent_offset(fetched) else { return };
         if self.config.auto_offset_reset.is_none() {
-            owned.place = PositionState::Reset;
+            owned.position_state = PositionState::Reset;
             return;
         }
         owned.seek_with_epoch(to.clone());
@@ -372,7 +372,7 @@ impl Consumer {
     fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
         debug_assert!(
-            owned.place == PositionState::Known && owned.fetched == owned.position,
+            owned.position_state == PositionState::Known && owned.fetched == owned.position,
             "a partition has one buffered fetch at most, and needs a position"
         );
         (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);

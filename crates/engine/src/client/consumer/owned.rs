@@ -26,7 +26,7 @@ pub(super) struct Owned {
     pub(super) leader_epoch: LeaderEpoch,
     /// The preferred read replica: the follower that the consumer reads from instead of the leader.
     pub(super) preferred: Option<PreferredReplica>,
-    pub(super) place: PositionState,
+    pub(super) position_state: PositionState,
     /// Whether the partition has had a position since it was assigned.
     pub(super) was_placed: bool,
     /// The offset reset that the application has requested, or `None` to follow `auto.offset.reset`.
@@ -73,7 +73,7 @@ impl Owned {
             leader: None,
             leader_epoch: 0,
             preferred: None,
-            place: PositionState::Unknown,
+            position_state: PositionState::Unknown,
             was_placed: false,
             reset: None,
             position: 0,
@@ -108,7 +108,7 @@ impl Owned {
             offset, leader_epoch, ..
         }: OffsetAndMetadata,
     ) {
-        (self.place, self.was_placed) = (PositionState::Known, true);
+        (self.position_state, self.was_placed) = (PositionState::Known, true);
         self.reset = None;
         (self.position, self.position_epoch) = (offset, leader_epoch);
         (self.fetched, self.last_epoch) = (offset, leader_epoch);
@@ -166,7 +166,7 @@ impl From<&Owned> for OwnedPartition {
             last_epoch: owned.last_epoch,
             buffered: owned.fetched.saturating_sub(owned.processed),
             since: owned.since,
-            is_placed: owned.place == PositionState::Known,
+            is_placed: owned.position_state == PositionState::Known,
         }
     }
 }

@@ -20,7 +20,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter()
-            .all(|owned| owned.place == PositionState::Known)
+            .all(|owned| owned.position_state == PositionState::Known)
         {
             return Ok(());
         }
@@ -28,7 +28,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter()
-            .any(|owned| owned.place == PositionState::Unknown);
+            .any(|owned| owned.position_state == PositionState::Unknown);
         if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetFetch) {
             let fetch = RequestBody::OffsetFetch(self.config.group.clone());
             self.ask_coordinator(fetch, ctx);
@@ -49,7 +49,7 @@ impl Consumer {
         }
         // An unauthorized partition may have a committed offset, so it must not be reset.
         let is_hidden =
-            |owned: &&Owned| owned.place == PositionState::Unknown && answer.unauthorized.contains(&owned.id);
+            |owned: &&Owned| owned.position_state == PositionState::Unknown && answer.unauthorized.contains(&owned.id);
         if let Some(hidden) = self.fetcher.owned.iter().find(is_hidden) {
             self.refuse_topic(AclOperation::Read, hidden.id.topic, ctx);
             return self.back_off_coordinator(ctx);
@@ -57,7 +57,8 @@ impl Consumer {
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
         // An open transaction has offsets: the position is known only when it has ended (KIP-447).
-        let waits = |owned: &&Owned| owned.place == PositionState::Unknown && answer.unstable.contains(&owned.id);
+        let waits =
+            |owned: &&Owned| owned.position_state == PositionState::Unknown && answer.unstable.contains(&owned.id);
         if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
             ctx.record_as_cause(Fact::OffsetUnstable { partition });
             return self.back_off_coordinator(ctx);
@@ -66,7 +67,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter_mut()
-            .filter(|owned| owned.place == PositionState::Unknown && owned.since <= asked.round)
+            .filter(|owned| owned.position_state == PositionState::Unknown && owned.since <= asked.round)
         {
             let found = answer.offsets.iter().find(|(id, _)| *id == owned.id);
             owned.committed = found.map(|(_, committed)| committed.offset);
@@ -79,7 +80,7 @@ impl Consumer {
                         committed: true,
                     });
                 }
-                None => owned.place = PositionState::Reset,
+                None => owned.position_state = PositionState::Reset,
             }
         }
     }
@@ -88,22 +89,22 @@ impl Consumer {
     fn list_offsets(&mut self, ctx: &mut Ctx) {
         let spec = self.config.auto_offset_reset;
         let now = ctx.now();
-        let due = |place, retry_at| place == PositionState::Reset && retry_at <= now;
-        while let Some((leader, reset)) =
-            self.fetcher
-                .owned
-                .iter()
-                .filter(|o| due(o.place, o.retry_at))
-                .find_map(|owned| {
-                    let can_ask = |leader: &BrokerId| self.requests.can_ask(*leader, Api::ListOffsets, now);
-                    Some((owned.leader.filter(can_ask)?, owned.reset))
-                })
+        let due = |state, retry_at| state == PositionState::Reset && retry_at <= now;
+        while let Some((leader, reset)) = self
+            .fetcher
+            .owned
+            .iter()
+            .filter(|o| due(o.position_state, o.retry_at))
+            .find_map(|owned| {
+                let can_ask = |leader: &BrokerId| self.requests.can_ask(*leader, Api::ListOffsets, now);
+                Some((owned.leader.filter(can_ask)?, owned.reset))
+            })
         {
             let partitions: Vec<PartitionId> = self
                 .fetcher
                 .owned
                 .iter()
-                .filter(|o| due(o.place, o.retry_at) && (o.leader, o.reset) == (Some(leader), reset))
+                .filter(|o| due(o.position_state, o.retry_at) && (o.leader, o.reset) == (Some(leader), reset))
                 .map(|owned| owned.id)
                 .collect();
             let spec = reset.or(spec).unwrap_or(OffsetSpec::Earliest);
@@ -117,7 +118,7 @@ impl Consumer {
     fn refuse_to_reset(&self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         // A reset that the application has requested (`seekToEnd`) is allowed.
         let mut owned = self.fetcher.owned.iter();
-        let lost = owned.find(|owned| owned.place == PositionState::Reset && owned.reset.is_none());
+        let lost = owned.find(|owned| owned.position_state == PositionState::Reset && owned.reset.is_none());
         let Some(partition) = lost.map(|owned| owned.id) else {
             return Ok(());
         };
@@ -130,7 +131,9 @@ impl Consumer {
     pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
         let mut owned = self.fetcher.owned.iter_mut();
         let placed = owned.find(|owned| owned.id == partition && owned.was_placed);
-        placed.map(|owned| owned.place = PositionState::Known).is_some()
+        placed
+            .map(|owned| owned.position_state = PositionState::Known)
+            .is_some()
     }
 
     pub(super) fn on_listed_offsets(&mut self, asked: InFlightRequest, answer: &ListOffsetsResponse, ctx: &mut Ctx) {
@@ -139,7 +142,7 @@ impl Consumer {
                 continue;
             };
             let owned = &mut self.fetcher.owned[slot];
-            if owned.place != PositionState::Reset {
+            if owned.position_state != PositionState::Reset {
                 continue;
             }
             if listed.error.is_refusal() {

@@ -111,7 +111,11 @@ impl Consumer {
     /// Handles an authorization error from FindCoordinator. After `assign()`, the error is thrown only if a commit or a
     /// missing position needs the coordinator.
     pub(super) fn on_coordinator_refused(&mut self, ctx: &Ctx) {
-        let lacks_position = self.fetcher.owned.iter().any(|own| own.place == PositionState::Unknown);
+        let lacks_position = self
+            .fetcher
+            .owned
+            .iter()
+            .any(|own| own.position_state == PositionState::Unknown);
         if self.is_subscribed || lacks_position || self.call == Some(Call::CommitSync) {
             if self.call == Some(Call::CommitSync) {
                 self.refusal = None;

@@ -87,7 +87,7 @@ impl Consumer {
             self.fetcher.drop_buffered(slot);
             let owned = &mut self.fetcher.owned[slot];
             owned.seek(owned.committed.unwrap_or(0));
-            (owned.place, owned.owes_commit) = (PositionState::Unknown, false);
+            (owned.position_state, owned.owes_commit) = (PositionState::Unknown, false);
         }
     }
 }

@@ -36,7 +36,7 @@ impl Consumer {
     /// The index of a topic among the consumer's topics.
     #[inline]
     pub(crate) fn topic_index(&self, topic: TopicId) -> usize {
-        self.metadata.place_of(topic, &self.config.topics)
+        self.metadata.index_of(topic, &self.config.topics)
     }
 
     /// Returns the partition's slot, which is its index among the owned partitions, or `None` if it is not owned. A
@@ -86,7 +86,7 @@ impl Consumer {
             run.entry.offset_at(run.to as usize - 1) + 1,
         );
         // The offsets of the first records may be stored already, if a worker still had them from before a rebalance.
-        if owned.place == PositionState::Known && (run.follows..end).contains(&owned.processed) {
+        if owned.position_state == PositionState::Known && (run.follows..end).contains(&owned.processed) {
             owned.owes_commit = !self.config.auto_commit;
             self.store_offset(slot, end, run.entry.leader_epoch);
         }
@@ -119,6 +119,6 @@ impl Consumer {
             IsolationLevel::ReadUncommitted => owned.high_watermark,
             IsolationLevel::ReadCommitted => owned.last_stable,
         };
-        (owned.place == PositionState::Known).then(|| end.saturating_sub(owned.position))
+        (owned.position_state == PositionState::Known).then(|| end.saturating_sub(owned.position))
     }
 }

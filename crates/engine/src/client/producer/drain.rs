@@ -20,8 +20,8 @@ impl Producer {
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let (mut bytes, mut because) = (0u32, None);
         let mut stopped_at = None;
-        for place in self.places_with_batches(broker, start) {
-            let partition = self.metadata.order()[place];
+        for rank in self.ranks_with_batches(broker, start) {
+            let partition = self.metadata.order()[rank];
             let Some(head) = self.accumulator.head(partition).filter(|_| !self.is_muted(partition)) else {
                 continue;
             };
@@ -29,13 +29,13 @@ impl Producer {
                 continue;
             }
             if !drained.is_empty() && bytes.saturating_add(head.size_bytes()) > self.config.max_request_size {
-                stopped_at = Some(place);
+                stopped_at = Some(rank);
                 break;
             }
             // Kafka stops the drain at this partition, and starts the next drain here, too. So the partitions that
             // follow wait as well.
             if self.config.is_idempotent() && !self.idempotence.may_drain(partition, head.ordinal) {
-                stopped_at = Some(place);
+                stopped_at = Some(rank);
                 break;
             }
             let why = match self.readiness(partition, now) {
@@ -58,9 +58,9 @@ impl Producer {
             drained.push((partition, batch));
         }
         // A complete drain ends at the broker's last partition, whether or not that had a batch.
-        let is_led = |place: &usize| self.metadata.leader(self.metadata.order()[*place]) == Some(broker);
-        if let Some(place) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {
-            *self.sender.drain_index(broker) = place;
+        let is_led = |rank: &usize| self.metadata.leader(self.metadata.order()[*rank]) == Some(broker);
+        if let Some(rank) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {
+            *self.sender.drain_index(broker) = rank;
         }
         ctx.set_cause(trigger);
         (drained, because.unwrap_or(trigger))
@@ -68,12 +68,12 @@ impl Producer {
 
     /// Returns the broker's partitions that have batches, as indexes into the sender's partition order. Begins at
     /// `start` and wraps around.
-    fn places_with_batches(&self, broker: BrokerId, start: usize) -> Vec<usize> {
+    fn ranks_with_batches(&self, broker: BrokerId, start: usize) -> Vec<usize> {
         let waiting = self.accumulator.waiting_partitions();
         let led = waiting.filter(|partition| self.metadata.leader(*partition) == Some(broker));
-        let mut places: Vec<usize> = led.map(|partition| self.metadata.rank(partition)).collect();
-        sort_by_key(&mut places, |place| (*place < start, *place));
-        places
+        let mut ranks: Vec<usize> = led.map(|partition| self.metadata.rank(partition)).collect();
+        sort_by_key(&mut ranks, |rank| (*rank < start, *rank));
+        ranks
     }
 
     /// Records a `BatchDrained` event. The event's cause is the batch's first record after a linger, the error or split

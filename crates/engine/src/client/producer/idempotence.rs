@@ -58,7 +58,7 @@ struct Open {
 }
 
 impl Numbers {
-    fn place_of(&self, ordinal: u32) -> Option<usize> {
+    fn index_of(&self, ordinal: u32) -> Option<usize> {
         self.open.iter().position(|open| open.ordinal == ordinal)
     }
 
@@ -137,8 +137,8 @@ impl Idempotence {
         if self.identity.is_none() {
             return false;
         }
-        match numbers.place_of(ordinal) {
-            Some(place) => place == 0,
+        match numbers.index_of(ordinal) {
+            Some(index) => index == 0,
             None => {
                 let stale = numbers.identity != self.identity && !numbers.open.is_empty();
                 !stale && numbers.unresolved.is_none()
@@ -152,7 +152,7 @@ impl Idempotence {
         debug_assert!(records > 0, "an empty batch has no sequence numbers");
         let identity = self.identity?;
         let numbers = self.numbers(partition);
-        let base = match numbers.place_of(ordinal) {
+        let base = match numbers.index_of(ordinal) {
             Some(index) => numbers.open[index].base,
             None => {
                 // `TransactionManager.maybeUpdateProducerIdAndEpoch`
@@ -200,7 +200,7 @@ impl Idempotence {
     /// reports such a gap.
     pub(super) fn failed(&mut self, partition: u32, ordinal: u32, error: ErrorCode, known: bool) {
         let numbers = self.numbers(partition);
-        if numbers.place_of(ordinal).is_none() {
+        if numbers.index_of(ordinal).is_none() {
             return;
         }
         numbers.close(ordinal);
@@ -230,9 +230,9 @@ impl Idempotence {
     /// (`RecordAccumulator.splitAndReenqueue`).
     pub(super) fn split(&mut self, partition: u32, ordinal: u32, parts: impl Iterator<Item = u32>) {
         let numbers = self.numbers(partition);
-        let Some(place) = numbers.place_of(ordinal) else { return };
-        let whole = numbers.open.remove(place);
-        let (mut base, mut ordinal, mut at) = (whole.base, whole.ordinal, place);
+        let Some(index) = numbers.index_of(ordinal) else { return };
+        let whole = numbers.open.remove(index);
+        let (mut base, mut ordinal, mut at) = (whole.base, whole.ordinal, index);
         for records in parts {
             numbers.open.insert(
                 at,

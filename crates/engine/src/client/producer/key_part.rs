@@ -25,11 +25,11 @@ impl KeyPart {
         if let Some(length) = text.strip_prefix("prefix:") {
             return number(length).filter(|n| *n > 0).map(KeyPart::Prefix);
         }
-        let (separator, place) = text.strip_prefix("part:")?.rsplit_once(':')?;
+        let (separator, index) = text.strip_prefix("part:")?.rsplit_once(':')?;
         let separator = Some(separator).filter(|separator| !separator.is_empty())?;
         Some(KeyPart::Between {
             separator: separator.into(),
-            number: number(place)?,
+            number: number(index)?,
         })
     }
 

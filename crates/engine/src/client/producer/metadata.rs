@@ -131,7 +131,7 @@ impl ProducerMetadata {
 
     /// Returns the producer's own index for partition `index` (modulo the partition count) of a topic. `topic` is 0 for
     /// the main topic, and from 1 for the additional ones. `None` if the topic is not known yet.
-    pub(super) fn place(&self, topic: usize, index: u32) -> Option<u32> {
+    pub(super) fn partition_index(&self, topic: usize, index: u32) -> Option<u32> {
         let topic = match topic.checked_sub(1) {
             None => self.topic,
             Some(other) => self.others.get(other).and_then(|(_, id)| *id),
@@ -140,8 +140,8 @@ impl ProducerMetadata {
         // An additional topic has as many partitions as the main topic had at first.
         let index = u16::try_from(index.checked_rem(u32::try_from(count).ok()?)?).ok()?;
         let id = PartitionId { topic, index };
-        let place = self.ids.iter().position(|known| *known == id)?;
-        u32::try_from(place).ok()
+        let position = self.ids.iter().position(|known| *known == id)?;
+        u32::try_from(position).ok()
     }
 
     pub(super) fn brokers(&self) -> &[BrokerId] {

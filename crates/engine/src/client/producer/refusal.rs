@@ -39,7 +39,7 @@ impl Refusals {
     }
 
     fn refused(&self, topic: usize) -> Option<TopicId> {
-        let hidden = self.hidden.iter().find(|(place, _)| *place == topic);
+        let hidden = self.hidden.iter().find(|(index, _)| *index == topic);
         self.ended_by.or(hidden.map(|(_, id)| *id))
     }
 }

@@ -31,11 +31,11 @@ pub(super) struct Relay {
 
 impl Relay {
     /// Returns the index of a destination among the producer's topics.
-    fn place_of(&self, to: Destination) -> usize {
+    fn topic_index(&self, to: Destination) -> usize {
         match to {
             Destination::Main => 0,
             Destination::Tier(tier) => self.outputs + usize::from(tier),
-            Destination::Output(place) => usize::from(place) + 1,
+            Destination::Output(index) => usize::from(index) + 1,
             Destination::DeadLetters => self.dead_letters,
         }
     }
@@ -46,7 +46,7 @@ impl Producer {
     pub(super) fn topic_of(&self, pending: &Pending) -> usize {
         let mut waiting = self.relay.waiting.iter();
         let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.ticket);
-        relayed.map_or(0, |relayed| self.relay.place_of(relayed.to))
+        relayed.map_or(0, |relayed| self.relay.topic_index(relayed.to))
     }
 
     /// Turns the producer into a relay that also writes to these output topics, retry topics (`tiers`) and dead-letter
@@ -99,20 +99,20 @@ impl Producer {
             timestamp,
             ..
         } = waiting[index].clone();
-        let topic = self.relay.place_of(to);
+        let topic = self.relay.topic_index(to);
         let partition = match partition {
             Partitioning::Index(index) => index.into(),
             Partitioning::Available(choice) => {
                 let available = self.metadata.reachable().available;
-                let place = (choice as usize).checked_rem(available.len());
-                place.map_or(choice, |place| available[place])
+                let partition_index = (choice as usize).checked_rem(available.len());
+                partition_index.map_or(choice, |partition_index| available[partition_index])
             }
             Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
             Partitioning::ByHashOf(key) => to_positive(ctx.dictionary().key_hash(key)),
         };
-        let Some(place) = self
+        let Some(partition_index) = self
             .metadata
-            .place(topic, partition)
+            .partition_index(topic, partition)
             .filter(|_| !self.refusals.blocks(topic))
         else {
             self.metadata.request_update();
@@ -120,7 +120,7 @@ impl Producer {
         };
         let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
         let appended = self.accumulator.append_with(
-            place,
+            partition_index,
             (record, (headers, timestamp)),
             now,
             batch_size,
@@ -131,8 +131,8 @@ impl Producer {
             return Attempt::NoMemory;
         };
         self.relay.waiting.remove(index);
-        match self.add_to_transaction(place, ctx) {
-            Ok(()) => self.relay.batched.push((place, ordinal, ticket)),
+        match self.add_to_transaction(partition_index, ctx) {
+            Ok(()) => self.relay.batched.push((partition_index, ordinal, ticket)),
             // `send()` passes an `ApiException` to the callback, and throws any other exception.
             Err(Thrown {
                 class: class @ Exception::Of(_),
@@ -144,7 +144,7 @@ impl Producer {
             ),
         }
         let placed = Placed {
-            partition: place,
+            partition: partition_index,
             appended,
         };
         let cause = ctx.cause();
@@ -192,7 +192,9 @@ impl Producer {
             return Vec::new();
         }
         let ordinals = batch.ordinal..batch.ordinal + batch.records();
-        let of_it = |(place, ordinal, _): &mut (u32, u32, u32)| *place == partition && ordinals.contains(ordinal);
+        let of_it = |(partition_index, ordinal, _): &mut (u32, u32, u32)| {
+            *partition_index == partition && ordinals.contains(ordinal)
+        };
         let taken = self.relay.batched.extract_if(.., of_it);
         taken.map(|(_, ordinal, ticket)| (ordinal, ticket)).collect()
     }

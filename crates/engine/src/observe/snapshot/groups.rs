@@ -133,9 +133,9 @@ impl Focus<'_> {
     /// The age of the record at an offset.
     pub(crate) fn age_of(&self, replica: &Replica, offset: Offset) -> Micros {
         let mut entries = replica.log.entries_from(offset);
-        let oldest = entries.find(|entry| entry.place_of(offset) < entry.batch.records().len());
+        let oldest = entries.find(|entry| entry.index_of(offset) < entry.batch.records().len());
         oldest.map_or(0, |entry| {
-            self.now.saturating_sub(entry.batch.sent_us(entry.place_of(offset)))
+            self.now.saturating_sub(entry.batch.sent_us(entry.index_of(offset)))
         })
     }
 }

@@ -64,7 +64,7 @@ impl Focus<'_> {
             .filter(|_| offset >= replica.log.start())?;
         entry
             .record_at(offset)
-            .map(|(place, _)| self.record_view(id, entry, place))
+            .map(|(index, _)| self.record_view(id, entry, index))
     }
 
     /// Finds the partition of a record by its subject and its sequence number within the subject, from 1. Reads the

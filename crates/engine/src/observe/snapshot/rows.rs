@@ -122,25 +122,28 @@ fn permille(part: u64, whole: u64) -> u32 {
 }
 
 /// Iterates over the records of a log entry, as pairs of the entry and the record's index in the batch.
-fn places(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize)> {
-    (0..entry.batch.records().len()).map(move |place| (entry, place))
+fn record_indexes(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize)> {
+    (0..entry.batch.records().len()).map(move |index| (entry, index))
 }
 
 impl Focus<'_> {
     fn last_records(&self, id: PartitionId, replica: &Replica) -> Vec<RecordView> {
-        let newest_first = replica.log.entries_backwards().flat_map(|entry| places(entry).rev());
-        let newest_first = newest_first.take_while(|(entry, place)| entry.offset_at(*place) >= replica.log.start());
-        let newest_first = newest_first.map(|(entry, place)| self.record_view(id, entry, place));
+        let newest_first = replica
+            .log
+            .entries_backwards()
+            .flat_map(|entry| record_indexes(entry).rev());
+        let newest_first = newest_first.take_while(|(entry, index)| entry.offset_at(*index) >= replica.log.start());
+        let newest_first = newest_first.map(|(entry, index)| self.record_view(id, entry, index));
         let mut last: Vec<RecordView> = newest_first.take(ReplicaView::LAST).collect();
         last.reverse();
         last
     }
 
     fn truncation_view(&self, id: PartitionId, truncation: &Truncation) -> TruncationView {
-        let records = truncation.first.iter().flat_map(places);
+        let records = truncation.first.iter().flat_map(record_indexes);
         // A batch may start before the offset to which the log was truncated.
-        let gone = records.filter(|(entry, place)| entry.offset_at(*place) >= truncation.to);
-        let gone = gone.map(|(entry, place)| self.record_view(id, entry, place));
+        let gone = records.filter(|(entry, index)| entry.offset_at(*index) >= truncation.to);
+        let gone = gone.map(|(entry, index)| self.record_view(id, entry, index));
         TruncationView {
             at_us: truncation.at_us,
             to: truncation.to,

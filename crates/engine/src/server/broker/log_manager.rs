@@ -143,12 +143,12 @@ impl Broker {
                 continue;
             }
             let (mut records, dictionary) = (0, ctx.dictionary());
-            replica.log.clean(&cleanable, now, dictionary, &mut |(batch, place)| {
+            replica.log.clean(&cleanable, now, dictionary, &mut |(batch, index)| {
                 records += 1;
                 ctx.expired(
                     partition,
                     batch,
-                    batch.offset_delta(place)..batch.offset_delta(place) + 1,
+                    batch.offset_delta(index)..batch.offset_delta(index) + 1,
                 );
             });
             ctx.record(Fact::LogCleaned {

@@ -62,7 +62,7 @@ impl Replica {
             error: ErrorCode::None,
             offset,
             timestamp: by_time.map(|entry| match entry.record_at(offset) {
-                Some((place, _)) => entry.batch.timestamp_at(place),
+                Some((index, _)) => entry.batch.timestamp_at(index),
                 None => entry.batch.max_timestamp(),
             }),
             leader_epoch: match entry {

@@ -96,8 +96,8 @@ impl Broker {
         }
         config.admit(batch.clone(), max_bytes, now).inspect_err(|error| {
             if matches!(error, ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp) {
-                let refused = (0..batch.len()).filter(|place| config.refuses(batch, *place as usize, now).is_some());
-                record_errors.extend(refused.map(|place| (partition, place)));
+                let refused = (0..batch.len()).filter(|index| config.refuses(batch, *index as usize, now).is_some());
+                record_errors.extend(refused.map(|index| (partition, index)));
             }
         })
     }

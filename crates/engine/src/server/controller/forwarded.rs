@@ -201,7 +201,7 @@ impl Controller {
         for item in items.split(',').map(str::trim) {
             match all.iter().position(|known| *known == item) {
                 None if adds => all.push(item),
-                Some(place) if !adds => _ = all.remove(place),
+                Some(index) if !adds => _ = all.remove(index),
                 _ => {}
             }
         }

@@ -75,9 +75,14 @@ impl ShareShard {
 
     /// Returns the index of a share group, and creates the group if it is missing. Fails if there are already
     /// `MAX_GROUPS` groups.
-    fn place(&mut self, partition: PartitionId, id: &GroupId, adopts_until_us: Micros) -> Result<usize, ErrorCode> {
-        if let Some(place) = self.all().position(|group| group.id() == id) {
-            return Ok(place);
+    fn find_or_create(
+        &mut self,
+        partition: PartitionId,
+        id: &GroupId,
+        adopts_until_us: Micros,
+    ) -> Result<usize, ErrorCode> {
+        if let Some(index) = self.all().position(|group| group.id() == id) {
+            return Ok(index);
         }
         if self.groups.len() >= MAX_GROUPS {
             return Err(ErrorCode::CoordinatorNotAvailable);
@@ -122,7 +127,7 @@ impl ShareShard {
             .map_or(&self.defaults, |own| own)
             .clone();
         let until = now + config.session_timeout_us;
-        let index = self.place(partition, id, if ready.is_empty() { 0 } else { until })?;
+        let index = self.find_or_create(partition, id, if ready.is_empty() { 0 } else { until })?;
         let (_, group) = &mut self.groups[index];
         let has_changed = if request.epoch < 0 {
             group.leave(request.member, now)?
@@ -148,7 +153,7 @@ impl ShareShard {
 
     fn alter(&mut self, partition: PartitionId, request: &ShareOffsetsRequest, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         self.check_empty(&request.group)?;
-        self.place(partition, &request.group, 0)?;
+        self.find_or_create(partition, &request.group, 0)?;
         ctx.share_states().alter(&request.group, &request.offsets);
         Ok(())
     }

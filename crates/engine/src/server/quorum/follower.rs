@@ -96,7 +96,7 @@ impl Quorum {
     /// after a backoff (`KafkaRaftClient.endEpochElectionBackoff`).
     pub(super) fn on_end_epoch(&mut self, to: ReplyTo, request: QuorumEpochRequest, ctx: &mut Ctx) {
         let error = self.hear_leader(to, request, ctx);
-        let deadline_us = ctx.now() + self.successor_backoff(request.place);
+        let deadline_us = ctx.now() + self.successor_backoff(request.successor_rank);
         if error == ErrorCode::None
             && let State::Follower(following) = &mut self.state
             && following.leader == request.leader

@@ -77,7 +77,7 @@ impl Quorum {
         let request = QuorumEpochRequest {
             epoch: self.epoch,
             leader: self.me,
-            place: 0,
+            successor_rank: 0,
         };
         for voter in untold {
             self.ask(voter, RequestBody::BeginQuorumEpoch(request), ctx);
@@ -107,16 +107,16 @@ impl Quorum {
         let State::Resigned { untold, successors, .. } = &self.state else {
             return;
         };
-        let places = successors.iter().zip(0u8..);
-        let open: Vec<(u8, u8)> = places
+        let ranked = successors.iter().zip(0u8..);
+        let open: Vec<(u8, u8)> = ranked
             .filter(|(voter, _)| untold.contains(voter) && self.peers.is_ready(**voter, now))
-            .map(|(voter, place)| (*voter, place))
+            .map(|(voter, rank)| (*voter, rank))
             .collect();
-        for (voter, place) in open {
+        for (voter, rank) in open {
             let request = QuorumEpochRequest {
                 epoch: self.epoch,
                 leader: self.me,
-                place,
+                successor_rank: rank,
             };
             self.ask(voter, RequestBody::EndQuorumEpoch(request), ctx);
         }

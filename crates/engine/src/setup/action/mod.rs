@@ -50,8 +50,8 @@ pub fn parse_action(text: &str) -> Result<Command, String> {
 
 /// Splits the text after the action's name into values. Returns `None` if the text does not fit the pattern.
 fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
-    let places: Vec<&str> = form.pattern.split(':').skip(1).collect();
-    let texts: Vec<&str> = match places[..] {
+    let placeholders: Vec<&str> = form.pattern.split(':').skip(1).collect();
+    let texts: Vec<&str> = match placeholders[..] {
         [] if rest.is_empty() => Vec::new(),
         [] => return None,
         [_] => vec![rest.trim()],
@@ -63,15 +63,15 @@ fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
         _ => rest.split(':').map(str::trim).collect(),
     };
     let mut values = Vec::new();
-    for (place, text) in places.iter().zip(&texts) {
-        match place.split(['{', '}']).nth(1) {
+    for (placeholder, text) in placeholders.iter().zip(&texts) {
+        match placeholder.split(['{', '}']).nth(1) {
             Some(name) => values.push((name, *text)),
-            None if place == text => {}
+            None if placeholder == text => {}
             None => return None,
         }
     }
     let action = form.name();
-    (places.len() == texts.len()).then_some(Parts { action, values })
+    (placeholders.len() == texts.len()).then_some(Parts { action, values })
 }
 
 /// Message for a text that fits none of the forms of its action.
@@ -89,12 +89,12 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
     if !patterns.iter().any(|pattern| pattern.contains('{')) {
         return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
-    let places = || patterns.iter().map(|pattern| pattern.split(':').count());
-    let (least, most) = (places().min().unwrap_or(1), places().max().unwrap_or(1));
+    let value_count = || patterns.iter().map(|pattern| pattern.split(':').count());
+    let (least, most) = (value_count().min().unwrap_or(1), value_count().max().unwrap_or(1));
     // If the forms differ in length, the message does not count the leading values that all of them share.
     let first = if least == most { 0 } else { least - 1 };
-    let (places, found) = (most - first, rest.split(':').count().saturating_sub(first).max(1));
-    format!("it takes {places} values with colons between, not {found}")
+    let (value_count, found) = (most - first, rest.split(':').count().saturating_sub(first).max(1));
+    format!("it takes {value_count} values with colons between, not {found}")
 }
 
 /// Name of the action that a misspelled text most likely stands for.

@@ -134,7 +134,7 @@ pub(super) fn all() -> &'static [&'static Setting] {
     static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();
     ALL.get_or_init(|| {
         let mut all: Vec<&Setting> = PARTS.concat();
-        sort_by_key(&mut all, |setting| setting.place);
+        sort_by_key(&mut all, |setting| setting.sort_key);
         all
     })
 }

@@ -140,8 +140,8 @@ impl SettingKind {
         let (number, min, max) = match *self {
             SettingKind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
             SettingKind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
-            SettingKind::Switch => (place(&["false", "true"], text)?, 0, 1),
-            SettingKind::Choice(options) => (place(options, text)?, 0, u64::MAX),
+            SettingKind::Switch => (option_index(&["false", "true"], text)?, 0, 1),
+            SettingKind::Choice(options) => (option_index(options, text)?, 0, u64::MAX),
             _ => return is_legal_name(text).then(|| SettingValue::Text(text.to_owned())),
         };
         (min..=max).contains(&number).then_some(SettingValue::Number(number))
@@ -161,8 +161,8 @@ impl SettingKind {
     }
 }
 
-fn place(options: &[&str], text: &str) -> Option<u64> {
-    options.iter().position(|word| *word == text).map(|place| place as u64)
+fn option_index(options: &[&str], text: &str) -> Option<u64> {
+    options.iter().position(|word| *word == text).map(|index| index as u64)
 }
 
 /// Returns the message for an invalid text.

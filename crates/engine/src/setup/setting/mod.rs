@@ -43,7 +43,7 @@ pub struct Setting {
     /// The help text, which also says what changing the setting costs.
     pub about: &'static str,
     /// The sort key that orders the setting in lists.
-    place: u16,
+    sort_key: u16,
     /// Whether the setting's field belongs to the run, to each topic, or to each group.
     home: Scope,
     /// Whether a value without a name prefix applies to all topics or groups, and not only to the first.
@@ -84,7 +84,7 @@ struct Live {
 
 impl Setting {
     const fn new(
-        (place, name, area, kind, about): (u16, &'static str, Area, SettingKind, &'static str),
+        (sort_key, name, area, kind, about): (u16, &'static str, Area, SettingKind, &'static str),
         home: Scope,
         field: FieldOf,
         field_mut: FieldOfMut,
@@ -95,7 +95,7 @@ impl Setting {
             kind,
             // A doc comment begins with a space, which is removed.
             about: about.split_at(1).1,
-            place,
+            sort_key,
             field,
             field_mut,
             home,

@@ -77,7 +77,7 @@ impl ScopedSetting {
     /// because they create the topics and groups.
     #[must_use]
     pub fn order(&self) -> (Option<String>, u16) {
-        (self.of.clone(), self.setting.place)
+        (self.of.clone(), self.setting.sort_key)
     }
 
     /// Returns the index of the topic or group that the setting is for. `None` if the setting has no name prefix.
@@ -207,23 +207,25 @@ impl ScopedSetting {
 ///
 /// Returns the index in `settings` of the first one that cannot be set, and the reason.
 pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
-    let mut places: Vec<usize> = (0..settings.len()).collect();
-    sort_by_key(&mut places, |place| settings[*place].0.order());
-    for &place in &places {
-        let (setting, value) = &settings[place];
-        setting.choose(value, setup).map_err(|message| (place, message))?;
+    let mut indexes: Vec<usize> = (0..settings.len()).collect();
+    sort_by_key(&mut indexes, |setting_index| settings[*setting_index].0.order());
+    for &setting_index in &indexes {
+        let (setting, value) = &settings[setting_index];
+        setting
+            .choose(value, setup)
+            .map_err(|message| (setting_index, message))?;
     }
     super::implied::apply_implied(settings, setup).map_err(|message| (0, message))?;
     super::default_keys::apply_default_keys(setup).map_err(|message| (0, message))?;
-    for place in places {
-        let chosen = &settings[place].0;
+    for setting_index in indexes {
+        let chosen = &settings[setting_index].0;
         for index in chosen.reached(setup) {
             let done = match chosen.setting.name {
                 "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
                 "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
                 _ => Ok(()),
             };
-            done.map_err(|message| (place, message))?;
+            done.map_err(|message| (setting_index, message))?;
         }
     }
     Ok(())

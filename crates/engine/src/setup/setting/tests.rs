@@ -22,8 +22,8 @@ fn names_are_unique_and_every_default_is_in_range() {
 
 #[test]
 fn every_setting_has_a_different_place() {
-    let places: BTreeSet<u16> = Setting::all().map(|setting| setting.place).collect();
-    assert_eq!(places.len(), Setting::all().count());
+    let indices: BTreeSet<u16> = Setting::all().map(|setting| setting.sort_key).collect();
+    assert_eq!(indices.len(), Setting::all().count());
 }
 
 #[test]

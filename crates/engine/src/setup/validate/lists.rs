@@ -50,34 +50,45 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             groups.push(group.name_for(role));
         }
     }
-    let twice = |names: &[String]| (1..names.len()).find(|place| names[..*place].contains(&names[*place]));
-    if let Some(place) = twice(&topics) {
+    let twice = |names: &[String]| {
+        (1..names.len()).find(|duplicate_index| names[..*duplicate_index].contains(&names[*duplicate_index]))
+    };
+    if let Some(duplicate_index) = twice(&topics) {
         return problem(
             ["more.topics", "topic"],
-            format!("two topics are called {}: each needs its own name", topics[place]),
+            format!(
+                "two topics are called {}: each needs its own name",
+                topics[duplicate_index]
+            ),
         );
     }
     // Names that differ only in `.` and `_` collide in metrics (`Topic.hasCollision`).
     let unified: Vec<String> = topics.iter().map(|name| name.replace('.', "_")).collect();
-    if let Some(place) = twice(&unified) {
+    if let Some(duplicate_index) = twice(&unified) {
         return problem(
             ["more.topics", "topic"],
             format!(
                 "Kafka refuses {}: it differs from another topic only in . and _",
-                topics[place]
+                topics[duplicate_index]
             ),
         );
     }
-    if let Some(place) = twice(&groups) {
+    if let Some(duplicate_index) = twice(&groups) {
         return problem(
             ["more.groups", "share.groups", "group.id"],
-            format!("two groups are called {}: each needs its own name", groups[place]),
+            format!(
+                "two groups are called {}: each needs its own name",
+                groups[duplicate_index]
+            ),
         );
     }
     let sinks = setup.groups.iter().map(|group| group.downstream.name.clone());
     let sinks: Vec<String> = sinks.filter(|name| !name.is_empty()).collect();
-    if let Some(place) = twice(&sinks) {
-        let message = format!("two groups write {}, but a sink is simulated for one", sinks[place]);
+    if let Some(duplicate_index) = twice(&sinks) {
+        let message = format!(
+            "two groups write {}, but a sink is simulated for one",
+            sinks[duplicate_index]
+        );
         return problem(["sink.name"], message);
     }
     match setup.work_queue.topic.as_str() {

@@ -133,14 +133,14 @@ impl World {
         }
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects: Vec<(KeyId, bool)> = Vec::new();
-        let mut places: Vec<(u16, Offset, bool)> = Vec::new();
+        let mut offsets: Vec<(u16, Offset, bool)> = Vec::new();
         for rule in poison {
             match &rule.what {
                 PoisonWhat::Key(key) => subjects.extend(dictionary.key(key).map(|subject| (subject, rule.crash))),
-                PoisonWhat::Offset { partition, offset } => places.push((*partition, *offset, rule.crash)),
+                PoisonWhat::Offset { partition, offset } => offsets.push((*partition, *offset, rule.crash)),
             }
         }
-        self.downstreams[group].set_poison(subjects, places);
+        self.downstreams[group].set_poison(subjects, offsets);
     }
 
     /// Tells the consumers of a group that hold dead letters to send them back to the topic.

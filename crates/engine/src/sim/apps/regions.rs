@@ -262,7 +262,7 @@ impl World {
         let (deleted, mut still_there) = (&source.writes().identities.deleted, RecordSet::default());
         for log in source.longest_logs().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
-                let records = &entry.batch.records()[entry.place_of(log.start())..];
+                let records = &entry.batch.records()[entry.index_of(log.start())..];
                 // MirrorMaker mirrors in order, so if the first and last record of a batch are mirrored, all between
                 // them are.
                 let missing = if records.first().into_iter().chain(records.last()).all(is_mirrored) {

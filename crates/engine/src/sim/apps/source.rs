@@ -299,8 +299,8 @@ impl World {
         };
         let (key, value) = (key.map(|_| subject), Arc::make_mut(&mut self.dictionary).value(value));
         add_new(&mut self.sources[topic].known, key.as_slice());
-        let place = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
-        if let Some(producer) = self.setup.producers_of(topic).nth(place) {
+        let index = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
+        if let Some(producer) = self.setup.producers_of(topic).nth(index) {
             let send = NodeCommand::Send {
                 key,
                 subject,

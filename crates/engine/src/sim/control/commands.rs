@@ -316,9 +316,9 @@ impl World {
     /// Records that a controller received a heartbeat or a registration.
     pub(crate) fn note_heard(&mut self, controller: u8, from: NodeId) {
         let NodeId::Broker(broker) = from else { return };
-        let place = |n: u8| usize::from(n).checked_sub(1);
-        let row = place(controller).and_then(|row| self.heard.get_mut(row));
-        if let Some(heard) = row.and_then(|row| row.get_mut(place(broker)?)) {
+        let index_of = |n: u8| usize::from(n).checked_sub(1);
+        let row = index_of(controller).and_then(|row| self.heard.get_mut(row));
+        if let Some(heard) = row.and_then(|row| row.get_mut(index_of(broker)?)) {
             *heard = Some(self.now);
         }
     }

@@ -133,14 +133,14 @@ impl World {
     pub(crate) fn back_in_group(&mut self, node: NodeId) {
         let number = node.number();
         let retired = self.retired.iter().position(|retired| *retired == number);
-        let (NodeId::Consumer(_), Some(place)) = (node, retired) else {
+        let (NodeId::Consumer(_), Some(index)) = (node, retired) else {
             return;
         };
-        self.retired.remove(place);
+        self.retired.remove(index);
         let Some(group) = self.application_of(node) else { return };
         let members = &mut self.members[group];
-        if let Err(place) = members.binary_search(&number) {
-            members.insert(place, number);
+        if let Err(index) = members.binary_search(&number) {
+            members.insert(index, number);
         }
     }
 

@@ -172,7 +172,7 @@ impl Externals {
             let ledger = self.ledgers.entry(fetched.partition).or_default();
             ledger.fetched(fetched.fetch_offset..last.end_offset());
             let records = fetched.entries.iter().map(|entry| {
-                let skipped = entry.place_of(fetched.fetch_offset);
+                let skipped = entry.index_of(fetched.fetch_offset);
                 u64::from(entry.batch.len()).saturating_sub(skipped as u64)
             });
             self.client(client).fetched += records.sum::<u64>();

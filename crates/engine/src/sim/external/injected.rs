@@ -63,8 +63,8 @@ impl World {
         );
         let fails = |partition| !is_by_partition || injected.is_for_partition(partition, self.image());
         let failing = named.iter().enumerate().filter(|(_, partition)| fails(**partition));
-        let partitions = Vec::from_iter(failing.map(|(place, &partition)| RefusedPartition {
-            place,
+        let partitions = Vec::from_iter(failing.map(|(index, &partition)| RefusedPartition {
+            index,
             partition,
             error,
         }));

@@ -14,13 +14,13 @@ mod late_answers;
 mod members;
 mod names;
 mod outputs;
-mod places;
+mod record_locations;
 mod report;
 mod stalls;
 mod vacancies;
 
 pub use members::RealMember;
-pub use places::RealRecordPlace;
+pub use record_locations::RealRecordLocation;
 pub use report::{
     ExternalClientReport, ExternalMetrics, ExternalRecordReport, ExternalReport, ExternalTopicReport,
     InjectedErrorReport,

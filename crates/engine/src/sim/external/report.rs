@@ -1,6 +1,6 @@
 //! The report on real clients: what happened to their records, which the brokers know and the applications cannot.
 
-use super::RealRecordPlace;
+use super::RealRecordLocation;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
@@ -144,7 +144,7 @@ pub struct ExternalRecordReport {
     pub client_id: String,
     /// The location of the record's bytes; `None` if they are no longer available.
     #[serde(skip)]
-    pub place: Option<RealRecordPlace>,
+    pub place: Option<RealRecordLocation>,
     /// The record's key, or the placeholder that a picture shows instead.
     #[serde(skip)]
     pub subject: Option<KeyId>,
@@ -254,14 +254,14 @@ impl World {
         client: NodeId,
         found: Option<(&Batch, usize)>,
     ) -> ExternalRecordReport {
-        let record = found.map(|(batch, place)| batch.records()[place]);
+        let record = found.map(|(batch, index)| batch.records()[index]);
         ExternalRecordReport {
             topic: self.names().topic(partition.topic).to_owned(),
             partition: partition.index,
             offset,
             key: record.and_then(|record| Some(self.dictionary.key_text(record.key?).to_string())),
             client_id: self.dictionary.client_id(client.number()).to_string(),
-            place: found.and_then(|(batch, place)| RealRecordPlace::new(partition, offset, batch, place)),
+            place: found.and_then(|(batch, index)| RealRecordLocation::new(partition, offset, batch, index)),
             subject: record.map(|record| record.subject),
             lost_by: None,
         }

@@ -24,8 +24,8 @@ impl World {
     pub(super) fn take_over_deleted_topic(&mut self, name: &str) -> Option<usize> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
         let is_deleted = |topic: usize| self.image().topic(&self.setup.topics[topic].name).is_none();
-        let place = adopted.find(|(topic, _)| is_deleted(*topic) && self.is_movable(*topic))?;
-        Some(self.take_over(place, name))
+        let slot = adopted.find(|(topic, _)| is_deleted(*topic) && self.is_movable(*topic))?;
+        Some(self.take_over(slot, name))
     }
 
     /// Gives the setup's slot of a framework's internal topic to an application's topic, and returns its index. `None`
@@ -33,8 +33,8 @@ impl World {
     pub(super) fn take_over_framework_topic(&mut self, name: &str) -> Option<usize> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
         let yields = |topic| self.framework_of(name).is_none() && self.on_topic(topic).framework().is_some();
-        let place = adopted.rfind(|(topic, _)| yields(*topic) && self.is_movable(*topic))?;
-        Some(self.take_over(place, name))
+        let slot = adopted.rfind(|(topic, _)| yields(*topic) && self.is_movable(*topic))?;
+        Some(self.take_over(slot, name))
     }
 
     fn take_over(&mut self, (topic, stand_in): (usize, usize), name: &str) -> usize {
@@ -72,7 +72,7 @@ impl World {
 
     /// Returns the index in the setup for a new group: that of a leftover placeholder group, or else the next free one.
     /// If the setup is full and `may_replace`, returns that of the oldest group without members.
-    pub(super) fn place_for_group(&self, may_replace: bool) -> Option<usize> {
+    pub(super) fn slot_for_group(&self, may_replace: bool) -> Option<usize> {
         let groups = &self.setup.groups;
         let movable = || (self.externals.adopted.groups.iter().copied()).filter(|group| self.is_only_real(*group));
         let next = Some(groups.len()).filter(|next| *next < Limits::MAX_GROUPS);

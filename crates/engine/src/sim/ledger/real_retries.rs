@@ -50,7 +50,7 @@ impl Retries {
             return;
         }
         let producer = real.producer();
-        for (place, content) in real.contents() {
+        for (index, content) in real.contents() {
             // An idempotent producer retries with the same sequence numbers, so other numbers in its epoch mean other
             // records. The limit of 100 is for a producer that writes the same value all the time.
             let mut alike = self.in_doubt.range((content, 0)..=(content, u64::MAX)).take(100);
@@ -59,7 +59,7 @@ impl Retries {
             drop(alike);
             if let Some(key @ (_, number)) = first {
                 self.in_doubt.remove(&key);
-                self.attempts.insert((id, place), number);
+                self.attempts.insert((id, index), number);
             }
         }
     }
@@ -72,10 +72,10 @@ impl Retries {
         };
         write.is_in_doubt = true;
         let committed_at = write.committed_at;
-        for (place, content) in real.contents() {
-            let number = self.attempts.get(&(id, place)).copied().unwrap_or_else(|| {
+        for (index, content) in real.contents() {
+            let number = self.attempts.get(&(id, index)).copied().unwrap_or_else(|| {
                 self.last_number += 1;
-                self.attempts.insert((id, place), self.last_number);
+                self.attempts.insert((id, index), self.last_number);
                 if let Some(offset) = committed_at {
                     self.stored.insert(self.last_number, (real.partition, offset));
                 }
@@ -98,11 +98,11 @@ impl Retries {
     /// record that came in between was then not a retry of it.
     fn end_doubt(&mut self, real: &RealWrite) {
         let id = real.id();
-        for (place, content) in real.contents() {
-            if let Some(&number) = self.attempts.get(&(id, place))
+        for (index, content) in real.contents() {
+            if let Some(&number) = self.attempts.get(&(id, index))
                 && self.in_doubt.remove(&(content, number)).is_none()
             {
-                self.attempts.remove(&(id, place));
+                self.attempts.remove(&(id, index));
             }
         }
     }
@@ -113,9 +113,9 @@ impl Retries {
         if let Some(write) = self.open.get_mut(&id) {
             write.committed_at = Some(entry.base_offset);
         }
-        for ((_, place), number) in self.attempts.range((id, 0)..=(id, u32::MAX)) {
+        for ((_, index), number) in self.attempts.range((id, 0)..=(id, u32::MAX)) {
             match self.stored.get(number) {
-                Some(_) => _ = again.insert(entry.base_offset + u64::from(*place)),
+                Some(_) => _ = again.insert(entry.base_offset + u64::from(*index)),
                 None => self.stored.insert(*number, (partition, entry.base_offset)),
             }
         }

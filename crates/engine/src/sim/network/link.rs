@@ -64,14 +64,14 @@ pub(crate) struct Parcel {
 /// message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Direction {
-    place: u32,
+    sort_key: u32,
     pub(crate) from: NodeId,
     pub(crate) to: NodeId,
 }
 
 impl Ord for Direction {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.place.cmp(&other.place)
+        self.sort_key.cmp(&other.sort_key)
     }
 }
 
@@ -83,8 +83,8 @@ impl PartialOrd for Direction {
 
 impl Direction {
     pub(crate) fn new(from: NodeId, to: NodeId) -> Self {
-        let place = u32::from(from.place()) << 16 | u32::from(to.place());
-        Self { place, from, to }
+        let sort_key = u32::from(from.sort_key()) << 16 | u32::from(to.sort_key());
+        Self { sort_key, from, to }
     }
 }
 
@@ -96,7 +96,7 @@ impl Channels {
     const ALL: [Channel; 4] = [Channel::Data, Channel::Coordinator, Channel::Markers, Channel::Reader];
 
     /// The index of a channel's bit; `None` for the connection of a real client, which the world tracks itself.
-    fn place(channel: Channel) -> Option<usize> {
+    fn index(channel: Channel) -> Option<usize> {
         match channel {
             Channel::Data => Some(0),
             Channel::Coordinator => Some(1),
@@ -107,7 +107,7 @@ impl Channels {
     }
 
     fn bit(channel: Channel) -> u8 {
-        Self::place(channel).map_or(0, |place| 1 << place)
+        Self::index(channel).map_or(0, |index| 1 << index)
     }
 
     pub(crate) fn contains(self, channel: Channel) -> bool {
@@ -163,15 +163,15 @@ impl Link {
 
     /// Records that the other side closed a connection: the sender's responses on it are dropped.
     pub(crate) fn closed(&mut self, channel: Channel) {
-        if let Some(place) = Channels::place(channel) {
-            self.closed[place] = self.closed[place].saturating_add(1);
+        if let Some(index) = Channels::index(channel) {
+            self.closed[index] = self.closed[index].saturating_add(1);
         }
     }
 
     /// Records that the sender has noticed a closed connection, or never will.
     pub(crate) fn know_closed(&mut self, channel: Channel) {
-        if let Some(place) = Channels::place(channel) {
-            self.closed[place] = self.closed[place].saturating_sub(1);
+        if let Some(index) = Channels::index(channel) {
+            self.closed[index] = self.closed[index].saturating_sub(1);
         }
     }
 
@@ -184,7 +184,7 @@ impl Link {
 
     /// Returns whether the other side has closed the connection on which the sender responds.
     pub(crate) fn is_closed(&self, channel: Channel) -> bool {
-        Channels::place(channel).is_some_and(|place| self.closed[place] > 0)
+        Channels::index(channel).is_some_and(|index| self.closed[index] > 0)
     }
 
     pub(crate) fn is_cut(&self) -> bool {
@@ -234,11 +234,11 @@ impl LinkFaults {
         let Some(earlier) = self.held.iter().rposition(closes) else {
             return true;
         };
-        let mut place = 0;
+        let mut count = 0;
         self.held.retain(|parcel| {
-            place += 1;
+            count += 1;
             let asks = matches!(&parcel.message, Message::Request(request) if request.channel == channel);
-            place <= earlier + 1 || !asks
+            count <= earlier + 1 || !asks
         });
         false
     }

@@ -234,9 +234,9 @@ impl Ledger {
         let ordinal = lane.sent;
         lane.sent = lane.sent.wrapping_add(1);
         if self.lines.len() < Self::LINES
-            && let Ok(place) = u32::try_from(self.lines.len())
+            && let Ok(index) = u32::try_from(self.lines.len())
         {
-            lane.lines.push(place);
+            lane.lines.push(index);
             self.lines.push(SentLine { ordinal, ..line });
         }
     }
@@ -321,8 +321,8 @@ impl Ledger {
 
     /// Returns the details of a record, or `None` if it is not among the first `Ledger::LINES` records.
     pub(crate) fn line(&self, producer: NodeId, partition: u16, ordinal: u32) -> Option<&SentLine> {
-        let place = *self.lane(producer, partition)?.lines.get(ordinal as usize)?;
-        self.lines.get(place as usize)
+        let index = *self.lane(producer, partition)?.lines.get(ordinal as usize)?;
+        self.lines.get(index as usize)
     }
 
     /// Returns the produce results that put records into `column`, oldest first. Empty for `Sent`, `StoredTwice` and

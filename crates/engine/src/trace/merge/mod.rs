@@ -73,8 +73,8 @@ struct Lane {
 impl Lane {
     /// Removes and returns the records that were acknowledged or have failed.
     fn settle(&mut self, ordinals: Range<u32>) -> Vec<(KeyId, u32)> {
-        let places = ordinals.filter_map(|ordinal| usize::try_from(ordinal.checked_sub(self.first)?).ok());
-        let settled = places.filter_map(|index| self.sent.get_mut(index)?.take()).collect();
+        let indexes = ordinals.filter_map(|ordinal| usize::try_from(ordinal.checked_sub(self.first)?).ok());
+        let settled = indexes.filter_map(|index| self.sent.get_mut(index)?.take()).collect();
         while let Some(None) = self.sent.front() {
             self.sent.pop_front();
             self.first += 1;

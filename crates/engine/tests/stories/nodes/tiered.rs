@@ -290,14 +290,14 @@ fn describe(fetched: &FetchedPartition, max_bytes: u32, recorded: &Value) -> Val
 /// A call such as `broker 1, partition 0, segment 0-4: read from byte 0`, without what the engine does not have. It has
 /// no indexes in the store, so a read is one call. Kafka deletes in any order, so a refused delete has no segment.
 fn comparable_call(line: &str) -> Option<String> {
-    let (place, call) = line.split_once(": ")?;
+    let (location, call) = line.split_once(": ")?;
     let (word, fails) = (call.split(' ').next()?, call.ends_with("FAILS"));
     Some(match (word, fails) {
-        ("delete", true) => format!("{}: delete FAILS", place.split(", segment").next()?),
-        ("index" | "read", true) => format!("{place}: read FAILS"),
-        ("index", false) if call.contains("LEADER_EPOCH") || call.contains("PRODUCER") => format!("{place}: state"),
+        ("delete", true) => format!("{}: delete FAILS", location.split(", segment").next()?),
+        ("index" | "read", true) => format!("{location}: read FAILS"),
+        ("index", false) if call.contains("LEADER_EPOCH") || call.contains("PRODUCER") => format!("{location}: state"),
         ("index", false) => return None,
-        ("read", false) => format!("{place}: read"),
+        ("read", false) => format!("{location}: read"),
         _ => line.to_owned(),
     })
 }

@@ -210,7 +210,7 @@ impl<'s, B: RecordedBroker<'s>> Stage<'s, B> {
         for name in list(&step["messages"]).iter().map(text) {
             let held = &mut self.applications[consumer].held;
             match held.iter().position(|(other, _)| *other == name) {
-                Some(place) => answer(&mut self.broker, consumer, held.remove(place).1, self.now),
+                Some(index) => answer(&mut self.broker, consumer, held.remove(index).1, self.now),
                 None => self.differences.push(format!("our consumer does not have {name}")),
             }
             self.collect();

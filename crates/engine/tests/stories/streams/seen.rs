@@ -50,10 +50,10 @@ impl Player<'_> {
                 output.iter().map(count).collect::<Map<String, Value>>().into()
             }
             "counted" => {
-                let place = |written: &Written| (written.partition, self.window_of(written), written.record.subject);
+                let sort_key = |written: &Written| (written.partition, self.window_of(written), written.record.subject);
                 let last: BTreeMap<_, u32> = output
                     .iter()
-                    .map(|written| (place(written), written.record.sequence))
+                    .map(|written| (sort_key(written), written.record.sequence))
                     .collect();
                 last.values().sum::<u32>().into()
             }

@@ -294,7 +294,7 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
                         wrong.push(format!("{id}, step {}: no value is that of the story", step + 1));
                     }
                     let count = values.len().min(MAX_TRIED);
-                    let index = |place| place * (values.len() - 1) / (count - 1);
+                    let index = |position| position * (values.len() - 1) / (count - 1);
                     (0..count).map(index).map(ControlInput::Value).collect()
                 }
             };

@@ -141,7 +141,7 @@ fn begins(hop: Hop, topic: &str, world: &World) -> bool {
             is_derived
                 || setup
                     .find_topic(topic)
-                    .and_then(|place| world.on_topic(place).topic_id())
+                    .and_then(|index| world.on_topic(index).topic_id())
                     == Some(partition.topic)
         }
         _ => false,

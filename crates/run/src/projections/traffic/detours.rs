@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 /// The topic that a failed record is in: the main topic, a retry topic or the dead-letter topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DetourPlace {
+pub enum RetryStage {
     /// The main topic, before the first failure or after a redrive.
     Main,
     /// The retry topic with that number, from 1.
@@ -22,9 +22,9 @@ pub enum DetourPlace {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Detour {
     /// The topic that the record is in now.
-    pub place: DetourPlace,
+    pub stage: RetryStage,
     /// The topic that the record was in before.
-    pub from: DetourPlace,
+    pub from: RetryStage,
     /// When the record was sent to its current topic.
     pub since_us: Micros,
     /// The earliest time of the next attempt to process the record.
@@ -74,21 +74,21 @@ impl Detours {
         else {
             return;
         };
-        let place = match to {
-            Destination::Main => DetourPlace::Main,
-            Destination::Tier(tier) => DetourPlace::Tier(tier),
-            Destination::DeadLetters => DetourPlace::Dead,
+        let stage = match to {
+            Destination::Main => RetryStage::Main,
+            Destination::Tier(tier) => RetryStage::Tier(tier),
+            Destination::DeadLetters => RetryStage::Dead,
             Destination::Output(_) => return,
         };
         let before = self.remove((subject, sequence));
-        let is_dead = place == DetourPlace::Dead;
+        let is_dead = stage == RetryStage::Dead;
         if self.records.len() >= Self::MAX || is_dead && self.dead >= Self::MAX_DEAD {
             return;
         }
         let before = before.filter(|_| !is_of_main);
         let detour = Detour {
-            place,
-            from: before.map_or(DetourPlace::Main, |before| before.place),
+            stage,
+            from: before.map_or(RetryStage::Main, |before| before.stage),
             since_us: event.at,
             due_us,
             partition: before.map_or(partition.index, |before| before.partition),
@@ -104,17 +104,17 @@ impl Detours {
         if let Some(detour) = self
             .records
             .get_mut(&id)
-            .filter(|detour| detour.place == DetourPlace::Main)
+            .filter(|detour| detour.stage == RetryStage::Main)
         {
-            detour.place = DetourPlace::Tier(1);
+            detour.stage = RetryStage::Tier(1);
         }
     }
 
     /// Moves a record back to its previous topic, because the application gave up writing it to the next one.
     pub(super) fn turn_back(&mut self, id: RecordId) {
-        if let Some(mut detour) = self.remove(id).filter(|detour| detour.from != DetourPlace::Main) {
-            detour.place = detour.from;
-            self.dead += usize::from(detour.place == DetourPlace::Dead);
+        if let Some(mut detour) = self.remove(id).filter(|detour| detour.from != RetryStage::Main) {
+            detour.stage = detour.from;
+            self.dead += usize::from(detour.stage == RetryStage::Dead);
             self.records.insert(id, detour);
         }
     }
@@ -125,15 +125,15 @@ impl Detours {
         if self.records.is_empty() {
             return None;
         }
-        match self.remove(id)?.place {
-            DetourPlace::Tier(tier) => Some(tier),
+        match self.remove(id)?.stage {
+            RetryStage::Tier(tier) => Some(tier),
             _ => None,
         }
     }
 
     fn remove(&mut self, id: RecordId) -> Option<Detour> {
         let detour = self.records.remove(&id)?;
-        self.dead -= usize::from(detour.place == DetourPlace::Dead);
+        self.dead -= usize::from(detour.stage == RetryStage::Dead);
         Some(detour)
     }
 }

@@ -11,7 +11,7 @@ mod samples;
 mod tests;
 mod work;
 
-pub use detours::{Detour, DetourPlace, Detours};
+pub use detours::{Detour, Detours, RetryStage};
 pub(super) use meter::Meter;
 pub use named::{NamedRecord, NamedRecords};
 pub use routes::{Route, RouteKey, Routes};
@@ -215,6 +215,6 @@ impl Traffic {
             }
         }
         self.named.handled(handler, &record);
-        self.work.add(handler, record, self.routes.place_of(subject));
+        self.work.add(handler, record, self.routes.index_of(subject));
     }
 }

@@ -58,7 +58,7 @@ pub struct Routes {
     /// The routes of each subject. The first entry is shared by all subjects that have no entry of their own.
     subjects: Vec<SubjectRoutes>,
     /// Maps a subject's dictionary index to its index in `subjects`, or to 0 if it has no entry there.
-    places: Vec<u8>,
+    subject_indexes: Vec<u8>,
     /// The number of the workload's subjects seen so far.
     known: usize,
     has_many_parts: bool,
@@ -89,9 +89,9 @@ impl Routes {
 
     /// Returns the index of a subject among those that are tracked separately, from 1, or `None` if it is not one of
     /// them.
-    pub fn place_of(&self, subject: KeyId) -> Option<usize> {
-        let place = self.places.get(subject.index()).copied().unwrap_or(0);
-        (place > 0).then_some(place.into())
+    pub fn index_of(&self, subject: KeyId) -> Option<usize> {
+        let index = self.subject_indexes.get(subject.index()).copied().unwrap_or(0);
+        (index > 0).then_some(index.into())
     }
 
     pub(super) fn prepare(&mut self, world: Focus) {
@@ -105,16 +105,16 @@ impl Routes {
     }
 
     fn admit(&mut self, subject: KeyId) -> usize {
-        if let Some(place) = self.place_of(subject) {
-            return place;
+        if let Some(index) = self.index_of(subject) {
+            return index;
         }
-        let place = self.subjects.len();
-        if place > Self::SUBJECTS {
+        let index = self.subjects.len();
+        if index > Self::SUBJECTS {
             return 0;
         }
-        *grown(&mut self.places, subject.index()) = place as u8;
-        grown(&mut self.subjects, place).subject = Some(subject);
-        place
+        *grown(&mut self.subject_indexes, subject.index()) = index as u8;
+        grown(&mut self.subjects, index).subject = Some(subject);
+        index
     }
 
     /// Counts a record, and returns the key of its route.

@@ -48,8 +48,8 @@ fn a_key_that_moves_leaves_its_old_partition() {
 fn the_counts_of_the_consumers_make_the_total() {
     let run = lesson_at("celebrity-ad", 71_000_000);
     let (traffic, ad) = (&run.projections().traffic, run.focus().keys()[0]);
-    let place = traffic.routes.place_of(ad).unwrap();
-    let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), place);
+    let index = traffic.routes.index_of(ad).unwrap();
+    let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), index);
     assert_eq!((1..=6).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
     assert!(routes_of(&run, "ad-1").iter().all(|route| route.per_s == 0.0));
 }
@@ -58,15 +58,15 @@ fn the_counts_of_the_consumers_make_the_total() {
 fn a_poison_record_passes_each_retry_topic_and_comes_back() {
     let mut run = lesson_at("retry-topics", 0);
     let id = (run.world().dictionary().find_key("order-9").unwrap(), 14);
-    let mut places = Vec::new();
+    let mut indices = Vec::new();
     for at_us in (0..62_100_000).step_by(2_000) {
         run.advance_to(at_us, || true);
-        places.push(run.projections().traffic.detours.get(id).map(|detour| detour.place));
+        indices.push(run.projections().traffic.detours.get(id).map(|detour| detour.stage));
     }
-    places.dedup();
-    let tier = |tier| Some(DetourPlace::Tier(tier));
-    let (dead, back) = (Some(DetourPlace::Dead), Some(DetourPlace::Main));
-    assert_eq!(places, [None, tier(1), tier(2), tier(3), dead, back, None]);
+    indices.dedup();
+    let tier = |tier| Some(RetryStage::Tier(tier));
+    let (dead, back) = (Some(RetryStage::Dead), Some(RetryStage::Main));
+    assert_eq!(indices, [None, tier(1), tier(2), tier(3), dead, back, None]);
 }
 
 #[test]

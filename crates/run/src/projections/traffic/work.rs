@@ -70,7 +70,7 @@ impl HandledRecord {
 struct HandlerWork {
     last: VecDeque<HandledRecord>,
     meter: Meter<600>,
-    /// The number of processed records of each subject, indexed by [`Routes::place_of`](super::Routes::place_of).
+    /// The number of processed records of each subject, indexed by [`Routes::index_of`](super::Routes::index_of).
     counts: Vec<u64>,
     polled_us: Micros,
 }
@@ -115,7 +115,7 @@ impl Work {
         self.find(handler).map_or(0.0, |work| work.meter.per_s(now))
     }
 
-    /// Returns how many records `handler` has processed for the subject with this [index](super::Routes::place_of).
+    /// Returns how many records `handler` has processed for the subject with this [index](super::Routes::index_of).
     pub fn count(&self, handler: Handler, index: usize) -> u64 {
         let counts = self.find(handler).and_then(|work| work.counts.get(index));
         counts.copied().unwrap_or(0)
@@ -150,7 +150,7 @@ impl Work {
     }
 
     pub(super) fn polled(&mut self, consumer: NodeId, at_us: Micros) {
-        let (kind, number) = place(Handler::Node(consumer));
+        let (kind, number) = slot_of(Handler::Node(consumer));
         grown(&mut self.handlers[kind], number).polled_us = at_us;
     }
 
@@ -159,7 +159,7 @@ impl Work {
     }
 
     fn find(&self, handler: Handler) -> Option<&HandlerWork> {
-        let (kind, number) = place(handler);
+        let (kind, number) = slot_of(handler);
         self.handlers[kind].get(number)
     }
 
@@ -216,26 +216,26 @@ impl Work {
         if matches!(handler, Handler::Node(NodeId::Consumer(_))) {
             grown(&mut self.partitions, partition.into()).meter.add(at_us);
         }
-        let (kind, number) = place(handler);
+        let (kind, number) = slot_of(handler);
         grown(&mut self.handlers[kind], number).meter.add(at_us);
     }
 
     #[inline]
-    pub(super) fn add(&mut self, handler: Handler, record: HandledRecord, subject_place: Option<usize>) {
+    pub(super) fn add(&mut self, handler: Handler, record: HandledRecord, subject_index: Option<usize>) {
         self.count_work(handler, record.partition, record.at_us);
-        let (kind, number) = place(handler);
+        let (kind, number) = slot_of(handler);
         let work = &mut self.handlers[kind][number];
         if work.last.len() == Self::LAST {
             work.last.pop_front();
         }
         work.last.push_back(record);
-        if let Some(place) = subject_place.filter(|_| record.outcome != Outcome::Skipped) {
-            *grown(&mut work.counts, place) += 1;
+        if let Some(index) = subject_index.filter(|_| record.outcome != Outcome::Skipped) {
+            *grown(&mut work.counts, index) += 1;
         }
     }
 }
 
-fn place(handler: Handler) -> (usize, usize) {
+fn slot_of(handler: Handler) -> (usize, usize) {
     match handler {
         Handler::Node(NodeId::ShareConsumer(number)) => (1, number.into()),
         Handler::Node(node) => (0, node.number().into()),

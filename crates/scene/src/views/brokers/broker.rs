@@ -168,7 +168,7 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     let max_width = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
     let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= max_width;
     let mut x = column.right() - 0.05 * column.w;
-    let place = |badge: Badge| {
+    let draw_badge = |badge: Badge| {
         x -= badge.width() + 3.0;
         badge.shapes(Point::new(x, column.y - 3.0))
     };
@@ -177,6 +177,6 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
         .find(fits)
         .into_iter()
         .flatten()
-        .flat_map(place)
+        .flat_map(draw_badge)
         .collect()
 }

@@ -23,12 +23,12 @@ pub(super) type Reader<'v> = (Option<&'v ConsumerView>, Rect);
 
 /// Lays out the cards of the consumers. If not all fit, the worst consumers get a card, in the order of the rows that
 /// they own.
-pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
+pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let grid = &cluster.grid;
     let height = grid.right.bottom() - grid.top - 0.5 * grid.gap();
     let first_row = |consumer: &ConsumerView| {
         let rows = consumer.owned.iter().filter_map(|owned| cluster.row(owned.partition));
-        rows.map(|row| row.place).min()
+        rows.map(|row| row.index).min()
     };
     let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().filter(|_| grid.parts.consumers).collect();
     let most = ((height / MIN_PITCH) as usize).max(2);

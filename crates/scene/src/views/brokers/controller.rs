@@ -76,7 +76,7 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
         .controllers
         .iter()
         .find(|one| Some(one.number) == view.active_controller);
-    let (id, name, ink, place) = match active {
+    let (id, name, ink, subtitle) = match active {
         None => (
             "quorum-lost",
             "No active controller",
@@ -84,12 +84,12 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
             "no new leaders".to_owned(),
         ),
         Some(active) => {
-            let place = match (active.with_broker, view.controllers.len()) {
+            let subtitle = match (active.with_broker, view.controllers.len()) {
                 (Some(broker), _) => format!("runs on broker {}", view.broker_ids.of(broker)),
                 (None, 1) => "picks the leaders".to_owned(),
                 (None, all) => format!("number {} of {all}", active.number),
             };
-            ("active-controller", "Controller", Ink::Text, place)
+            ("active-controller", "Controller", Ink::Text, subtitle)
         }
     };
     let line = |y: f64, size: f64, text: &str| text_at(rect.centre().x, rect.centre().y + y, size, text).middle();
@@ -97,7 +97,7 @@ fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
     if rect.h >= 40.0 {
         shapes.extend([
             ink.text(line(-7.0, 15.0, name).strong()),
-            Ink::Soft.text(line(9.0, 11.0, &place)),
+            Ink::Soft.text(line(9.0, 11.0, &subtitle)),
         ]);
     } else {
         shapes.push(

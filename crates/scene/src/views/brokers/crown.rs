@@ -34,18 +34,18 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>>
     };
     let change = sheet.run.projections().leader_change(partition.index);
     let wearer = partition.leader.or(change.map(|change| change.from))?;
-    let ((place, width), role) = candidate(wearer)?;
-    let centre = Point::new(sheet.ease(("crown", partition.index), "x", place.x), place.y);
-    sheet.keep_clear(around(place, width, width));
+    let ((position, width), role) = candidate(wearer)?;
+    let centre = Point::new(sheet.ease(("crown", partition.index), "x", position.x), position.y);
+    sheet.keep_clear(around(position, width, width));
     let mut shapes = Vec::new();
     let is_told = |from: BrokerId, at_us| sheet.now < at_us + TRAIL_US || !partition.isr.contains(&from);
     let change = change.filter(|change| change.from != wearer && is_told(change.from, change.at_us));
     if let Some(((origin, _), role)) = change.and_then(|change| candidate(change.from)) {
-        let side = (place.x - origin.x).signum();
+        let side = (position.x - origin.x).signum();
         let beside = |crown: Point, side: f64| Point::new(crown.x + side * width * 0.55, crown.y - width * 0.55);
         let course = Course::Arc(
             beside(origin, side),
-            beside(place, -side),
+            beside(position, -side),
             (0.85 * width).min(0.6 * cluster.grid.gap() + 0.3 * width),
         );
         let mut arrow = course.path();

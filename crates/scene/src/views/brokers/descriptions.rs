@@ -83,7 +83,7 @@ pub(super) fn generation(group: &GroupView) -> String {
 
 pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
     let status = ProcessStatus::from_broker(broker, view);
-    let place = broker
+    let in_rack = broker
         .rack
         .as_deref()
         .map(|name| format!(" in {}", rack(name)))
@@ -109,7 +109,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         Vec::from_iter(facts.into_iter().flatten()),
     );
     format!(
-        "Broker {id}{place}: {}.{}",
+        "Broker {id}{in_rack}: {}.{}",
         facts.join(", "),
         office.unwrap_or_default()
     )

@@ -30,9 +30,9 @@ pub(super) fn draw(
     if (dropped.partition, dropped.offset) != (partition, record.offset) || age_us > SHOWN_US || height < 16.0 {
         return;
     }
-    let place = Rect::new(twin.x, twin.bottom() + gap, twin.w, height);
-    let origin = Point::new(cluster.grid.producers.centre().x, place.centre().y);
-    let tile = sheet.tile((record.subject, record.sequence), TILE_INSTANCE, place);
+    let bounds = Rect::new(twin.x, twin.bottom() + gap, twin.w, height);
+    let origin = Point::new(cluster.grid.producers.centre().x, bounds.centre().y);
+    let tile = sheet.tile((record.subject, record.sequence), TILE_INSTANCE, bounds);
     let tile = tile.without_name().along([origin]);
     if age_us < TRAVEL_US {
         return sheet.record(tile);

@@ -158,7 +158,7 @@ impl Grid {
             producers: upright(left, producers),
             names: (first - gutter - names, names),
             columns: (0..brokers)
-                .map(|place| upright(first + (column + gap) * place as f64, column))
+                .map(|index| upright(first + (column + gap) * index as f64, column))
                 .collect(),
             right: upright(end + before_right, right),
             header,

@@ -13,8 +13,8 @@ fn runs(cluster: &Cluster, row: &Row) -> Vec<Rect> {
     let members = brokers.filter(|(_, broker)| row.partition.isr.contains(&broker.id));
     let columns: Vec<usize> = members.map(|(column, _)| column).collect();
     let around = |run: &[usize]| {
-        grid.cell(row.place, run[0])
-            .union(&grid.cell(row.place, run[run.len() - 1]))
+        grid.cell(row.index, run[0])
+            .union(&grid.cell(row.index, run[run.len() - 1]))
     };
     columns
         .chunk_by(|a, b| a + 1 == *b)

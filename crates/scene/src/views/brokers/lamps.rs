@@ -15,7 +15,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, lamps: &[Lamp], readers
         let of_row = |partition: &u16| {
             // The wires of different lamps leave a row at different heights.
             let share = (1.0 + f64::from(lamp.metric as u8 % 4)) / 5.0;
-            let row = grid.in_row(cluster.row(*partition)?.place, 0.0, grid.columns.last()?.right());
+            let row = grid.in_row(cluster.row(*partition)?.index, 0.0, grid.columns.last()?.right());
             Some(Point::new(row.right() + 3.0, row.y + row.h * share))
         };
         let of_owner = |partition: &u16| {

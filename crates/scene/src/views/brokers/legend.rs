@@ -32,7 +32,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The leader does not have this record. This replica will delete it.",
         ),
         (
-            vec![symbols::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
+            vec![symbols::empty_slots([around(at, 20.0, 22.0)], Ink::Edge)],
             "A record that this replica does not have yet.",
         ),
         (

@@ -13,7 +13,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
     for row in cluster.rows.iter().filter(|_| grid.parts.lost) {
         let (rect, id) = (
-            grid.in_row(row.place, grid.right.x, grid.right.w),
+            grid.in_row(row.index, grid.right.x, grid.right.w),
             format!("lost-P{}", row.partition.index),
         );
         let size = (rect.w / 6.0).min(rect.h / 3.0).clamp(10.0, 22.0).floor();
@@ -35,15 +35,15 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         let count = row.lost.min(MAX_TILES);
         let stack = Stack::fitting(bounds.inset(4.0), count, 40.0);
         let mut shapes = symbols::lane(rect, Some(Ink::Bad));
-        if stack.place(0).w >= 10.0 {
+        if stack.slot(0).w >= 10.0 {
             let tile =
-                |place| Tile::new(TileId::default(), KeyMark::blank(), stack.place(place)).looking(RecordLook::Lost);
-            shapes.extend((0..count).flat_map(|place| tile(place).shapes()));
+                |index| Tile::new(TileId::default(), KeyMark::blank(), stack.slot(index)).looking(RecordLook::Lost);
+            shapes.extend((0..count).flat_map(|index| tile(index).shapes()));
         } else {
             shapes.push(Ink::Bad.fill().path(stack.squares(count)));
         }
         let label = |text: String| {
-            text_at(rect.centre().x, stack.place(count - 1).y - 4.0 - size / 2.0, size, text)
+            text_at(rect.centre().x, stack.slot(count - 1).y - 4.0 - size / 2.0, size, text)
                 .strong()
                 .middle()
         };

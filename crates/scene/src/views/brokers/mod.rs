@@ -54,7 +54,7 @@ impl Cluster<'_> {
 
     /// Returns the bounds of the cell in which `row` meets the column of `broker`.
     fn cell(&self, row: &Row, broker: BrokerId) -> Option<Rect> {
-        Some(self.grid.cell(row.place, self.column(broker)?))
+        Some(self.grid.cell(row.index, self.column(broker)?))
     }
 
     fn row(&self, partition: u16) -> Option<&Row<'_>> {
@@ -98,7 +98,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     rows::draw(sheet, &cluster, &others);
     producers::draw(sheet, &cluster);
     producers::draw_hash(sheet, &cluster);
-    let readers = consumers::places(&cluster);
+    let readers = consumers::layout_cards(&cluster);
     isr::draw_outlines(sheet, &cluster);
     traffic::draw(sheet, &cluster, &readers, hearts);
     lamps::draw(sheet, &cluster, &alerts, &readers);

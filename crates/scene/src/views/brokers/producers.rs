@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
 fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     let (grid, column) = (&cluster.grid, cluster.grid.producers);
     let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
-    let mut rect = grid.in_row(row.place, column.x + pad, column.w - 2.0 * pad);
+    let mut rect = grid.in_row(row.index, column.x + pad, column.w - 2.0 * pad);
     rect.h += 0.55 * grid.gap();
     let corners = [
         (rect.x, rect.y),
@@ -105,7 +105,7 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
         let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
         let label = text_at(
             rect.centre().x,
-            stack.place(count - 1).y - 10.0,
+            stack.slot(count - 1).y - 10.0,
             size,
             grouped(row.waiting),
         );
@@ -131,7 +131,7 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
 /// because the buffer is draining.
 fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
     let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
-    let (outer, inner) = grid.ways(row.place);
+    let (outer, inner) = grid.ways(row.index);
     let start = Point::new(grid.producers.right(), outer);
     let awaited = symptom.nodes.iter().find_map(|node| match node {
         NodeId::Broker(id) => Some(BrokerId(*id)),
@@ -141,7 +141,7 @@ fn blocked_way(cluster: &Cluster, row: &Row, symptom: &Symptom) -> Vec<Point> {
     let Some(column) = target.and_then(|id| cluster.column(id)) else {
         return vec![start, Point::new(grid.names.0 + grid.names.1 / 2.0, outer)];
     };
-    let (broker, cell) = (&view.brokers[column], grid.cell(row.place, column));
+    let (broker, cell) = (&view.brokers[column], grid.cell(row.index, column));
     let (status, inlet) = (
         ProcessStatus::from_broker(broker, view),
         Point::new(cell.x + 0.25 * cell.w, outer),

@@ -124,7 +124,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             };
             let (broker, face) = (
                 &view.brokers[column],
-                Face::new(cluster.grid.cell(row.place, column)).with_space_for(longest),
+                Face::new(cluster.grid.cell(row.index, column)).with_space_for(longest),
             );
             let behind = longest.saturating_sub(replica.log_end);
             // Records that the leader does not have take priority over empty slots.
@@ -272,7 +272,7 @@ impl Cell<'_> {
         }
         let mut shapes = draw_tiles(tiles.iter());
         let empty = (self.shown.len()..face.count).map(|index| face.slot(index));
-        shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_places(empty, Ink::Edge)));
+        shapes.extend((self.shown.len() < face.count).then(|| symbols::empty_slots(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
             shapes.extend(self.answers(row));
         }
@@ -332,8 +332,8 @@ impl Cell<'_> {
         let Some(first) = self.shown.first() else {
             return Vec::new();
         };
-        let place = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
-        let (x, ends) = (face.border(place), (face.slots.y - 2.0, face.slots.bottom() + 2.0));
+        let index = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
+        let (x, ends) = (face.border(index), (face.slots.y - 2.0, face.slots.bottom() + 2.0));
         if self.role.has_crown() {
             let line = Rect::new(x - 4.0, ends.0, 8.0, ends.1 - ends.0);
             sheet.target(Target::HighWatermark(self.replica.partition), line);
@@ -413,14 +413,14 @@ impl Cell<'_> {
             return Vec::new();
         };
         let (face, gone) = (&self.face, sheet.arrival((self.id(), cut.at_us)));
-        let places = face.count.saturating_sub(cut.first.len())..face.count;
-        let tile = |place| {
-            let slot = face.slot(place);
+        let indices = face.count.saturating_sub(cut.first.len())..face.count;
+        let tile = |index| {
+            let slot = face.slot(index);
             Ink::Bad.fill().faded(1.0 - gone).record(Rect {
                 y: slot.y + 54.0 * gone,
                 ..slot
             })
         };
-        places.filter(|_| gone < 1.0).map(tile).collect()
+        indices.filter(|_| gone < 1.0).map(tile).collect()
     }
 }

@@ -21,7 +21,7 @@ use tiny_sort::stable::{sort, sort_by_key};
 /// A partition that has a row in the view *Brokers*.
 pub(super) struct Row<'v> {
     /// The row's index from the top, counted from 0.
-    pub(super) place: usize,
+    pub(super) index: usize,
     pub(super) partition: &'v PartitionView,
     /// The number of records that have been sent, and are neither acknowledged nor failed.
     pub(super) waiting: u64,
@@ -86,14 +86,14 @@ impl<'v> Rows<'v> {
         };
         // The counts could reveal the answer to an open question.
         let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
-        let row = |(place, partition): (usize, &'v PartitionView)| {
+        let row = |(row_index, partition): (usize, &'v PartitionView)| {
             let ledger = ledgers.get(usize::from(partition.index)).copied().unwrap_or_default();
             let on_their_way = ledger
                 .sent
                 .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.symptoms.waiting_for(partition.index);
             Row {
-                place,
+                index: row_index,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
                 repeats: if may_tell && ledger.outcomes.stored_twice > 0 {
@@ -133,8 +133,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
     for row in &cluster.rows {
         let index = row.partition.index;
         let (name, band) = (
-            grid.in_row(row.place, left, width),
-            grid.in_row(row.place, left, end - left),
+            grid.in_row(row.index, left, width),
+            grid.in_row(row.index, left, end - left),
         );
         let symptom = cluster.symptoms.of_partition(index).filter(|_| grid.parts.consumers);
         shapes.extend(
@@ -232,7 +232,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             .or(hot);
         let at = Point::new(
             grid.names.0,
-            grid.in_row(row.place, 0.0, 0.0).bottom() + (0.3 * grid.gap()).max(7.0),
+            grid.in_row(row.index, 0.0, 0.0).bottom() + (0.3 * grid.gap()).max(7.0),
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
         sheet.drawing.before_dots.extend(badge.map(|badge| badge.frame(at)));

@@ -105,16 +105,16 @@ fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
 #[test]
 fn nothing_moves_when_something_breaks() {
     let mut playback = open("empty-cluster;rate=20;consumers=2;@5=crash:b1;@5=crash:c1", 4 * SECOND);
-    let places = |picture: Drawing| {
+    let positions = |picture: Drawing| {
         let own = picture
             .things
             .into_iter()
             .filter(|thing| !thing.id.starts_with("trouble"));
         BTreeMap::from_iter(own.map(|thing| (thing.id, thing.rect)))
     };
-    let before = places(picture(&playback));
+    let before = positions(picture(&playback));
     go_to(&mut playback, 20 * SECOND);
-    assert_eq!(places(picture(&playback)), before);
+    assert_eq!(positions(picture(&playback)), before);
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             .map(|record| record.sent_us)
             .filter(|_| runs(id) && runs(leader))
     };
-    let (outer, inner) = grid.ways(row.place);
+    let (outer, inner) = grid.ways(row.index);
     // A route enters a cell from below.
     let port =
         |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
@@ -231,7 +231,7 @@ impl Movement for Messages {
             // The records of a batch travel in line, and the last one arrives with the message.
             let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
             let step = (1.15 * self.side / way.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
-            let shares = (0..count).map(|place| progress * (1.0 + step * (count - 1) as f64) - step * place as f64);
+            let shares = (0..count).map(|index| progress * (1.0 + step * (count - 1) as f64) - step * index as f64);
             centres.extend(
                 shares
                     .filter(|share| (0.0..=1.0).contains(share))

@@ -108,11 +108,11 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
     sheet.layer(id, vec![ink.fill().edged(Ink::Paper, 1.0).path(parcels)]);
 }
 
-/// Draws waiting records as a stack of squares, as many as fit into `place`.
-pub(super) fn stack(sheet: &mut Sheet, place: Rect, records: u64, ink: Ink) {
+/// Draws waiting records as a stack of squares, as many as fit into `bounds`.
+pub(super) fn stack(sheet: &mut Sheet, bounds: Rect, records: u64, ink: Ink) {
     sheet
         .front
-        .push(ink.fill().path(Stack::with_side(place, 8.0).squares(records)));
+        .push(ink.fill().path(Stack::with_side(bounds, 8.0).squares(records)));
 }
 
 /// Returns the number of records below the high watermark that a consumer has not processed yet in its partitions.

@@ -72,10 +72,10 @@ pub(super) fn draw(sheet: &mut Sheet) {
         width_per_byte: (0.36 * row).min(56.0) / busiest.chain(loads).fold(1, u64::max) as f64,
     };
     let step = (height - 2.0 * MARGIN) / brokers.len() as f64;
-    let boxes = brokers.iter().zip(0..).map(|(broker, place)| {
+    let boxes = brokers.iter().zip(0..).map(|(broker, index)| {
         let centre = Point::new(
             columns.broker.0 + columns.broker.1 / 2.0,
-            MARGIN + step * (f64::from(place) + 0.5),
+            MARGIN + step * (f64::from(index) + 0.5),
         );
         (*broker, around(centre, columns.broker.1, (step - 16.0).min(280.0)))
     });
@@ -144,8 +144,8 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     let total: u64 = gate.clients.iter().map(|client| rate(sheet, *client)).sum();
     let mut edge = centre.y - total as f64 * columns.width_per_byte / 2.0;
     let (mut used, mut is_throttling) = (Vec::new(), false);
-    for (client, place) in gate.clients.iter().zip(0..) {
-        let y = top + columns.row * (f64::from(place) + 0.5);
+    for (client, index) in gate.clients.iter().zip(0..) {
+        let y = top + columns.row * (f64::from(index) + 0.5);
         let ink = topic_ink(sheet, *client);
         for (broker, transfers) in partners(sheet, *client) {
             let Some((_, rect)) = brokers.iter().find(|(node, _)| *node == broker) else {
@@ -233,15 +233,15 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
     );
     let high = (columns.row - line - 12.0).min(126.0);
     let top = (y + 1.5 * line + 6.0 - high).max(y - columns.row / 2.0 + 4.0);
-    let place = Rect::new(columns.pile.0, top, columns.pile.1, high);
-    stack(sheet, place, waiting, ink);
+    let bounds = Rect::new(columns.pile.0, top, columns.pile.1, high);
+    stack(sheet, bounds, waiting, ink);
     if waiting > 0 {
-        let text = if place.w > 90.0 {
+        let text = if bounds.w > 90.0 {
             format!("{} wait", grouped(waiting))
         } else {
             grouped(waiting)
         };
-        let label = text_at(place.right(), place.bottom() + line / 2.0 + 2.0, sheet.font, text);
+        let label = text_at(bounds.right(), bounds.bottom() + line / 2.0 + 2.0, sheet.font, text);
         sheet.front.push(Ink::Soft.text(label.end()));
     }
     let throttled = if is_throttled { " It is throttled." } else { "" };

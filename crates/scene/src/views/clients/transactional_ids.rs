@@ -51,11 +51,11 @@ pub(super) fn draw(sheet: &mut Sheet) {
     let top = (sheet.drawing.size.1 - FOOT - rows * row) / 2.0;
     let (left_column, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));
     let (left, high) = (MARGIN + left_column + 8.0, 0.74 * row);
-    let lanes = producers.iter().zip(0..).map(|((producer, _), place)| Lane {
+    let lanes = producers.iter().zip(0..).map(|((producer, _), slot)| Lane {
         producer: *producer,
         rect: Rect::new(
             left,
-            top + row * f64::from(place) + (row - high) / 2.0,
+            top + row * f64::from(slot) + (row - high) / 2.0,
             width - left - key,
             high,
         ),
@@ -67,8 +67,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
     let holders = draw_id_lines(sheet, &lanes);
     for (lane, (_, producer)) in lanes.iter().zip(&producers) {
-        let place = Rect::new(MARGIN, lane.rect.y, left_column, lane.rect.h);
-        draw_producer(sheet, lane, producer, place, holders.contains(&lane.producer));
+        let slot = Rect::new(MARGIN, lane.rect.y, left_column, lane.rect.h);
+        draw_producer(sheet, lane, producer, slot, holders.contains(&lane.producer));
     }
     if let Some(last) = lanes.last() {
         draw_foot(sheet, last.rect);
@@ -173,7 +173,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     holders
 }
 
-fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rect, took_id_last: bool) {
+fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, bounds: Rect, took_id_last: bool) {
     let Some((id, state)) = producer.transaction() else {
         return;
     };
@@ -187,11 +187,11 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
         _ if has_id => (Ink::Ok, "writes"),
         _ => (Ink::Bad, "fenced"),
     };
-    let (centre, line) = (place.centre(), sheet.font + 4.0);
-    card(sheet, node, place, (ink == Ink::Bad).then_some(ink));
-    signed_name(sheet, Point::new(centre.x, centre.y - line), place.w, node);
-    text(sheet, Ink::Soft, centre, place.w, purpose(sheet, node));
-    text(sheet, ink, Point::new(centre.x, centre.y + line), place.w, status);
+    let (centre, line) = (bounds.centre(), sheet.font + 4.0);
+    card(sheet, node, bounds, (ink == Ink::Bad).then_some(ink));
+    signed_name(sheet, Point::new(centre.x, centre.y - line), bounds.w, node);
+    text(sheet, Ink::Soft, centre, bounds.w, purpose(sheet, node));
+    text(sheet, ink, Point::new(centre.x, centre.y + line), bounds.w, status);
 
     let space = sheet.drawing.size.0 - lane.rect.right();
     let size = (0.13 * space).min(0.16 * lane.rect.h);

@@ -38,7 +38,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     sheet.grow_to(MIN_HEIGHT);
     let (width, height) = sheet.drawing.size;
     let step = (width - MARGIN) / zones.len() as f64;
-    let mut places = Vec::new();
+    let mut boxes = Vec::new();
     for (zone, column) in zones.iter().zip(0..) {
         let rect = Rect::new(
             MARGIN + step * f64::from(column),
@@ -54,10 +54,10 @@ pub(super) fn draw(sheet: &mut Sheet) {
             rect.w,
             format!("Zone {zone}"),
         );
-        places.extend(place_nodes(sheet, zone, rect));
+        boxes.extend(place_nodes(sheet, zone, rect));
     }
-    let crossing = draw_bands(sheet, &places, (0.06 * height).min(0.14 * step));
-    for (node, rect) in places {
+    let crossing = draw_bands(sheet, &boxes, (0.06 * height).min(0.14 * step));
+    for (node, rect) in boxes {
         match node {
             NodeId::Broker(number) => draw_broker(sheet, BrokerId(number), rect),
             NodeId::Consumer(number) => draw_consumer(sheet, number, rect),
@@ -109,31 +109,31 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
             consumer_high,
         ),
     ];
-    let mut places = Vec::new();
+    let mut boxes = Vec::new();
     for (mut nodes, y, high) in rows {
         nodes.retain(|node| world.zone_of(*node) == Some(zone));
         nodes.truncate(MAX_NODES);
         let step = rect.w / nodes.len().max(1) as f64;
         let wide = (step - 6.0).min((0.6 * rect.w).max(92.0));
-        for (node, place) in nodes.into_iter().zip(0..) {
-            places.push((
+        for (node, index) in nodes.into_iter().zip(0..) {
+            boxes.push((
                 node,
-                around(Point::new(rect.x + step * (f64::from(place) + 0.5), y), wide, high),
+                around(Point::new(rect.x + step * (f64::from(index) + 0.5), y), wide, high),
             ));
         }
     }
-    places
+    boxes
 }
 
 /// Draws the traffic between nodes as bands. Returns the cross-zone bytes per second for each of [`KINDS`].
-fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
+fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
     let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.projections().clients);
     let writes = activity
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
     let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
     let most = rates.fold(highest_load(world).max(1), u64::max) as f64;
-    let place = |node| places.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
+    let box_of = |node| boxes.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
     let mut crossing = [0; 3];
     for (from, to, transfers) in activity.transfers() {
         let rate = transfers.bytes_per_s(now);
@@ -146,7 +146,7 @@ fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64
             _ => 0,
         };
         crossing[kind] += if source == target { 0 } else { rate };
-        let Some((start, end)) = place(from).zip(place(to)) else {
+        let Some((start, end)) = box_of(from).zip(box_of(to)) else {
             continue;
         };
         let ink = if source == target { Ink::Ok } else { Ink::Warn };
@@ -154,8 +154,8 @@ fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64
         band(sheet, &[course(start, end)], width, ink, transfers);
     }
     // A consumer keeps fetching even while no records arrive.
-    for (node, end) in places.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
-        for start in read_replicas(sheet, node.number()).into_iter().filter_map(place) {
+    for (node, end) in boxes.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
+        for start in read_replicas(sheet, node.number()).into_iter().filter_map(box_of) {
             let line = Ink::Soft.stroke(1.5).dashed().path(course(start, *end).path());
             sheet.back.push(line);
         }
@@ -217,7 +217,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     let step = (logs.w / TILES as f64).min(row);
     let mark = KeyMark::blank();
     let mut tiles = Vec::new();
-    for (replica, place) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
+    for (replica, index) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
         let partition_replicas = shown
             .view
             .replicas
@@ -230,7 +230,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
             .saturating_sub(TILES);
         for offset in first.max(replica.log_start)..replica.log_end {
             let along = (offset - first) as f64 + 0.5 - TILES as f64 / 2.0;
-            let centre = Point::new(x + step * along, logs.y + row * (f64::from(place) + 0.5));
+            let centre = Point::new(x + step * along, logs.y + row * (f64::from(index) + 0.5));
             let look = if offset < replica.high_watermark {
                 RecordLook::Plain
             } else {

@@ -1,7 +1,7 @@
 //! Draws the brokers, each with its session, the metadata that it has fetched, and its replica of the partition.
 
+use super::layout::{ControllersLayout, strip};
 use super::log::{MetadataLog, ReplicaLog};
-use super::places::{Places, strip};
 use super::quorum::log_strip;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
@@ -19,14 +19,14 @@ pub(super) fn draw<'r>(
     sheet: &mut Sheet<'r>,
     view: &ClusterView,
     partition: &PartitionView,
-    places: &Places,
+    layout: &ControllersLayout,
     log: &mut MetadataLog<'r>,
 ) {
-    let active = view.active_controller.and_then(|number| places.controller(number));
+    let active = view.active_controller.and_then(|number| layout.controller(number));
     let placed = view
         .brokers
         .iter()
-        .filter_map(|broker| Some((broker, places.broker(broker.id)?)));
+        .filter_map(|broker| Some((broker, layout.broker(broker.id)?)));
     for (broker, rect) in placed {
         let (status, id) = (ProcessStatus::from_broker(broker, view), broker.id);
         let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
@@ -39,11 +39,11 @@ pub(super) fn draw<'r>(
             runs: status.runs(),
         };
         let session = Session::of(broker, view, sheet.world);
-        let mut shapes = wire(view, session.is_heard, rect, places);
+        let mut shapes = wire(view, session.is_heard, rect, layout);
         shapes.extend(card(rect, !status.runs(), None));
         shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
         shapes.extend(log.shapes(sheet, &replica_log));
-        shapes.extend(replica(sheet, view, partition, broker, replica_place(rect)));
+        shapes.extend(replica(sheet, view, partition, broker, replica_bounds(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
         let (name, state) = (view.broker_ids.of(id), status.broker_text(broker));
         let role = match partition.leader {
@@ -63,24 +63,24 @@ pub(super) fn draw<'r>(
             )
             .value = Some(fetched);
     }
-    leader(sheet, view, partition, places);
-    let left_out = view.brokers.len() - places.brokers.len();
+    leader(sheet, view, partition, layout);
+    let left_out = view.brokers.len() - layout.brokers.len();
     if left_out > 0 {
         sheet.say(format!("Not drawn: {}.", counted(left_out as u64, "broker")));
     }
 }
 
-fn replica_place(card: Rect) -> Rect {
+fn replica_bounds(card: Rect) -> Rect {
     strip(card, 0.65, 0.94)
 }
 
 /// Returns the line from the active controller to a broker, crossed out unless `is_heard`. With no active controller,
 /// the line starts at the quorum's frame.
-fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<Shape> {
+fn wire(view: &ClusterView, is_heard: bool, rect: Rect, layout: &ControllersLayout) -> Vec<Shape> {
     let end = Point::new(rect.centre().x, rect.y - 2.0);
-    let active = view.active_controller.and_then(|number| places.controller(number));
-    let start = active.map_or(Point::new(end.x, places.quorum.bottom()), |card| {
-        let across = (end.x - places.quorum.centre().x) / places.quorum.w;
+    let active = view.active_controller.and_then(|number| layout.controller(number));
+    let start = active.map_or(Point::new(end.x, layout.quorum.bottom()), |card| {
+        let across = (end.x - layout.quorum.centre().x) / layout.quorum.w;
         Point::new(card.centre().x + across * card.w * 0.6, card.bottom())
     });
     let course = Course::Upright(start, end);
@@ -114,7 +114,7 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     shapes
 }
 
-fn crown_place(cell: Rect) -> (Point, f64) {
+fn crown_position(cell: Rect) -> (Point, f64) {
     let width = (cell.h * 0.75).min(cell.w * 0.25);
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
 }
@@ -132,14 +132,14 @@ fn replica(
         return Vec::new();
     };
     let mut shapes = symbols::lane(cell, own.in_sync.then_some(Ink::Ok));
-    let (left, radius) = (cell.x + crown_place(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
-    let places = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
-    let places = places.min(own.last.len() as u64);
+    let (left, radius) = (cell.x + crown_position(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
+    let slots = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
+    let slots = slots.min(own.last.len() as u64);
     let first = replicas()
         .map(|other| other.log_end)
         .max()
         .unwrap_or(0)
-        .saturating_sub(places);
+        .saturating_sub(slots);
     let tile = |record: &RecordView| {
         let x = left + radius * (1.25 + 2.5 * (record.offset - first) as f64);
         let rect = around(Point::new(x, cell.centre().y), 2.1 * radius, 2.8 * radius);
@@ -155,12 +155,12 @@ fn replica(
     shapes
 }
 
-fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
+fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {
     let leader = view.brokers.iter().find(|broker| Some(broker.id) == partition.leader);
-    let Some((leader, rect)) = leader.and_then(|broker| Some((broker, places.broker(broker.id)?))) else {
+    let Some((leader, rect)) = leader.and_then(|broker| Some((broker, layout.broker(broker.id)?))) else {
         return;
     };
-    let (centre, width) = crown_place(replica_place(rect));
+    let (centre, width) = crown_position(replica_bounds(rect));
     let centre = Point::new(sheet.ease(0, "leader", centre.x), centre.y);
     sheet.layer(
         "leader",
@@ -174,5 +174,5 @@ fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, plac
             },
         )],
     );
-    sheet.target(Target::Partition(partition.index), replica_place(rect));
+    sheet.target(Target::Partition(partition.index), replica_bounds(rect));
 }

@@ -60,9 +60,9 @@ impl<'r> MetadataLog<'r> {
         })
     }
 
-    fn slot(&self, strip: Rect, place: f64) -> Rect {
+    fn slot(&self, strip: Rect, index: f64) -> Rect {
         let pitch = strip.w / self.slots as f64;
-        let x = strip.x + pitch * (place.clamp(0.0, self.slots as f64 - 1.0) + 0.5);
+        let x = strip.x + pitch * (index.clamp(0.0, self.slots as f64 - 1.0) + 0.5);
         around(Point::new(x, strip.centre().y), pitch * 0.88, strip.h.min(pitch * 1.2))
     }
 

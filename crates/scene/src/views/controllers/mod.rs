@@ -2,8 +2,8 @@
 //! records of one partition, which never pass through a controller.
 
 mod brokers;
+mod layout;
 mod log;
-mod places;
 mod quorum;
 mod records;
 #[cfg(test)]
@@ -11,10 +11,10 @@ mod tests;
 mod zookeeper;
 
 use crate::drawing::Sheet;
+use layout::ControllersLayout;
 use log::MetadataLog;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::Detail;
-use places::Places;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     let view = sheet.shown.own_view(sheet.run);
@@ -23,13 +23,13 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     };
     let details = sheet.shown.details.chosen();
     let has_past = details.is_some_and(|details| details.has(Detail::ZooKeeper));
-    let places = Places::new(sheet, &view, partition, has_past);
-    let mut log = MetadataLog::new(sheet, places.slots);
-    quorum::draw(sheet, &view, &places, &mut log);
-    records::draw(sheet, &view, partition, &places);
-    brokers::draw(sheet, &view, partition, &places, &mut log);
+    let layout = ControllersLayout::new(sheet, &view, partition, has_past);
+    let mut log = MetadataLog::new(sheet, layout.slots);
+    quorum::draw(sheet, &view, &layout, &mut log);
+    records::draw(sheet, &view, partition, &layout);
+    brokers::draw(sheet, &view, partition, &layout, &mut log);
     log.draw_flights(sheet);
-    if let Some(bounds) = places.past {
+    if let Some(bounds) = layout.past {
         zookeeper::draw(sheet, bounds);
     }
 }

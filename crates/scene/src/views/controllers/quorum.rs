@@ -1,7 +1,7 @@
 //! Draws the controller quorum: which controller is active, which follow, and which request votes.
 
+use super::layout::{ControllersLayout, strip};
 use super::log::{MetadataLog, ReplicaLog};
-use super::places::{Places, strip};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
@@ -24,17 +24,22 @@ fn asks_for_votes(controller: &ControllerView) -> bool {
     runs(controller) && matches!(controller.role, QuorumRole::Prospective | QuorumRole::Candidate)
 }
 
-pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Places, log: &mut MetadataLog<'r>) {
-    frame(sheet, view, places.quorum);
+pub(super) fn draw<'r>(
+    sheet: &mut Sheet<'r>,
+    view: &ClusterView,
+    layout: &ControllersLayout,
+    log: &mut MetadataLog<'r>,
+) {
+    frame(sheet, view, layout.quorum);
     let pairs = view
         .controllers
         .iter()
         .flat_map(|from| view.controllers.iter().map(move |to| (from, to)));
-    let links = pairs.flat_map(|(from, to)| link(view, places, from, to));
+    let links = pairs.flat_map(|(from, to)| link(view, layout, from, to));
     sheet.layer("links", links.collect());
-    let active = view.active_controller.and_then(|number| places.controller(number));
+    let active = view.active_controller.and_then(|number| layout.controller(number));
     let all = view.controllers.iter().zip(sheet.world.world().controllers());
-    for ((seen, controller), &rect) in all.zip(&places.controllers) {
+    for ((seen, controller), &rect) in all.zip(&layout.controllers) {
         let replica_log = ReplicaLog {
             part: seen.number.into(),
             rect: log_strip(rect),
@@ -50,7 +55,7 @@ pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Place
         shapes.extend(log.shapes(sheet, &replica_log));
         sheet.layer(format!("controller-{}", seen.number), shapes);
     }
-    crowns(sheet, view, places, log);
+    crowns(sheet, view, layout, log);
 }
 
 /// Draws the quorum's frame: green while a controller is active, and red while no majority is running.
@@ -74,17 +79,17 @@ fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
 }
 
 /// An arrow from the active controller to one that follows it, or a request for a vote.
-fn link(view: &ClusterView, places: &Places, from: &ControllerView, to: &ControllerView) -> Vec<Shape> {
+fn link(view: &ClusterView, layout: &ControllersLayout, from: &ControllerView, to: &ControllerView) -> Vec<Shape> {
     let [sender, receiver] = [from, to].map(|one| NodeId::Controller(one.number));
     let is_reached = runs(to) && !is_cut(view, sender, receiver);
     let leads = view.active_controller == Some(from.number) && to.role == QuorumRole::Follower && is_reached;
-    let ends = places.controller(from.number).zip(places.controller(to.number));
+    let ends = layout.controller(from.number).zip(layout.controller(to.number));
     let Some((start, end)) = ends.filter(|_| sender != receiver && (leads || asks_for_votes(from))) else {
         return Vec::new();
     };
     let (side, is_far) = ((end.x - start.x).signum(), from.number.abs_diff(to.number) > 1);
     let inwards = side * start.w * if is_far { 0.0 } else { 0.2 };
-    let rise = (start.y - places.quorum.y) * if is_far { 0.85 } else { 0.5 };
+    let rise = (start.y - layout.quorum.y) * if is_far { 0.85 } else { 0.5 };
     let [start, end] =
         [(start, inwards), (end, -inwards)].map(|(card, by)| Point::new(card.centre().x + by, card.y - 3.0));
     let course = Course::Arc(start, end, rise);
@@ -117,7 +122,7 @@ fn ballot(centre: Point, size: f64) -> [Shape; 2] {
     ]
 }
 
-fn crown_place(card: Rect) -> (Point, f64) {
+fn crown_position(card: Rect) -> (Point, f64) {
     let bounds = strip(card, 0.06, 0.46);
     let width = (bounds.h * 1.05).min(bounds.w * 0.24);
     (Point::new(bounds.x + width / 2.0, bounds.centre().y), width)
@@ -132,7 +137,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
         Some(_) => ("follows".to_owned(), Ink::Soft),
         None => ("waits".to_owned(), Ink::Warn),
     };
-    let (centre, crown) = crown_place(rect);
+    let (centre, crown) = crown_position(rect);
     let left = centre.x + crown * 0.65;
     let (width, size) = (rect.right() - 5.0 - left, sheet.font.min(rect.h * 0.2).max(10.0));
     let line = |down: f64, text: &str| text_at(left, centre.y + down * size, size, text);
@@ -163,19 +168,19 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
 }
 
 /// Draws the crown on the winner of the latest election, and a hollow crown on the previous leader if it is still down.
-fn crowns(sheet: &mut Sheet, view: &ClusterView, places: &Places, log: &MetadataLog) {
+fn crowns(sheet: &mut Sheet, view: &ClusterView, layout: &ControllersLayout, log: &MetadataLog) {
     let Some(wearer) = view.active_controller.or(log.leaders().next()) else {
         return;
     };
     let is_down = |number: &u8| view.controllers.iter().any(|one| one.number == *number && !runs(one));
     let before = log.leaders().find(|number| *number != wearer).filter(is_down);
-    let place = |number| places.controller(number).map(crown_place);
+    let position_of = |number| layout.controller(number).map(crown_position);
     let mut shapes = Vec::from_iter(
         before
-            .and_then(place)
+            .and_then(position_of)
             .map(|(centre, width)| crown(centre, width, Rule::Former)),
     );
-    if let Some((centre, width)) = place(wearer) {
+    if let Some((centre, width)) = position_of(wearer) {
         let centre = Point::new(sheet.ease(0, "crown", centre.x), centre.y);
         shapes.push(crown(
             centre,

@@ -1,6 +1,6 @@
 //! Draws the path of the records: from the producers to the leader, and from there to the consumers.
 
-use super::places::Places;
+use super::layout::ControllersLayout;
 use crate::drawing::{Click, Sheet};
 use crate::symptom_marks::severity_ink;
 use crate::target::Target;
@@ -17,19 +17,19 @@ const LIVE_US: Micros = 1_000_000;
 /// How many seconds' worth of waiting records fill the producer's pile.
 const FULL_S: u64 = 36;
 
-pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
+pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, layout: &ControllersLayout) {
     let (traffic, index) = (&sheet.run.projections().traffic, partition.index);
     let symptoms = sheet.shown.marked_symptoms();
     let is_stuck = symptoms
         .all_of_partition(index)
         .any(|one| one.kind == SymptomKind::RecordsWait);
-    let leader = partition.leader.and_then(|id| places.broker(id));
-    let (x, bottom) = leader.map_or((places.quorum.centre().x, places.way - 14.0), |card| {
+    let leader = partition.leader.and_then(|id| layout.broker(id));
+    let (x, bottom) = leader.map_or((layout.quorum.centre().x, layout.way - 14.0), |card| {
         (card.centre().x, card.bottom())
     });
-    let (x, y) = (sheet.ease(0, "way", x), places.way);
+    let (x, y) = (sheet.ease(0, "way", x), layout.way);
     let bend = y - bottom;
-    let (start, end) = (Point::new(places.producer.right(), y), Point::new(places.consumer.x, y));
+    let (start, end) = (Point::new(layout.producer.right(), y), Point::new(layout.consumer.x, y));
     let [before, after] = [-1.0, 1.0].map(|side| Point::new(x + side * (bend + 8.0), y));
     let [inlet, outlet] = [-8.0, 8.0].map(|side| Point::new(x + side, bottom));
     let inwards = [Course::Arc(start, before, 0.0), Course::Arc(before, inlet, -bend / 4.0)];
@@ -42,11 +42,11 @@ pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionV
     sheet.layer("way", shapes);
     producers(
         sheet,
-        places.producer,
+        layout.producer,
         index,
         is_stuck.then(|| traffic.unanswered(index)),
     );
-    consumers(sheet, view, places.consumer, index);
+    consumers(sheet, view, layout.consumer, index);
 }
 
 fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partition: u16) -> Vec<Shape> {
@@ -127,9 +127,9 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
     shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));
     let stack = Stack::with_side(bounds, 12.0);
-    let places = recent.iter().zip(0..stack.capacity());
-    let tiles: Vec<Tile> = places
-        .map(|(sample, place)| sheet.tile(sample.id, 0, stack.place(place)))
+    let slots = recent.iter().zip(0..stack.capacity());
+    let tiles: Vec<Tile> = slots
+        .map(|(sample, index)| sheet.tile(sample.id, 0, stack.slot(index)))
         .collect();
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("consumers", shapes);

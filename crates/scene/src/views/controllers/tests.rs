@@ -56,7 +56,7 @@ fn records_flow_without_a_majority_until_a_broker_dies() {
 fn zookeeper_is_drawn_only_in_the_steps_that_ask_for_it() {
     let has_it = |playback| {
         drawing(&playback, ViewId::Controllers, WIDE)
-            .place_of("part zookeeper")
+            .bounds_of("part zookeeper")
             .is_some()
     };
     assert!(has_it(open_step("controllers", 2, 11 * SECOND)));

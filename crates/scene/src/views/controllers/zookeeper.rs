@@ -98,12 +98,12 @@ fn tree(bounds: Rect) -> Vec<Shape> {
         (0.64, 0.9, 2),
         (0.82, 0.9, 2),
     ];
-    let places = NODES.map(|(x, y, _)| Point::new(bounds.x + bounds.w * x, bounds.y + bounds.h * y));
+    let positions = NODES.map(|(x, y, _)| Point::new(bounds.x + bounds.w * x, bounds.y + bounds.h * y));
     let mut branches = PathData::default();
-    for (place, (.., parent)) in places.iter().zip(NODES) {
-        branches.add_lines(&[(place.x, place.y), (places[parent].x, places[parent].y)]);
+    for (position, (.., parent)) in positions.iter().zip(NODES) {
+        branches.add_lines(&[(position.x, position.y), (positions[parent].x, positions[parent].y)]);
     }
-    let nodes = places.map(|place| Ink::Soft.fill().circle(place, (bounds.h * 0.08).clamp(2.0, 5.0)));
+    let nodes = positions.map(|position| Ink::Soft.fill().circle(position, (bounds.h * 0.08).clamp(2.0, 5.0)));
     [Ink::Edge.stroke(1.5).path(branches)]
         .into_iter()
         .chain(nodes)

@@ -54,7 +54,7 @@ impl Machine {
         }
         let [on_disk, in_memory, lost] = [0, 1, 2].map(|part| own().map(|lane| lane.records[part]).sum::<u64>());
         let mut text = format!("{name} has {}: {}", replicas.join(", "), counted(on_disk, "record"));
-        if self.places.memory.is_some() {
+        if self.layout.memory.is_some() {
             text += &format!(" on its disk, and {} only in memory", grouped(in_memory));
         }
         if lost > 0 {

@@ -16,11 +16,11 @@ pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], boun
     let wires_of = |lamp: &Lamp| {
         let wire = |machine: &Machine| {
             let (frame, limit) = (
-                machine.places.frame,
+                machine.layout.frame,
                 machine.level.as_ref().and_then(|level| level.limit),
             );
             if let Some(y) = limit.filter(|_| lamp.metric == Metric::Disk) {
-                return vec![Point::new(machine.places.disk.right(), y), Point::new(bounds.x, y)];
+                return vec![Point::new(machine.layout.disk.right(), y), Point::new(bounds.x, y)];
             }
             let step = 4.0 * f64::from(lamp.metric as u8);
             let (x, y) = (frame.right() - 12.0 - 2.0 * step, frame.y - 6.0 - step);

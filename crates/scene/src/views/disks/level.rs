@@ -1,6 +1,6 @@
 //! The usage of a disk of limited size, drawn as a fill level in its cylinder.
 
-use super::machine::{MachinePlaces, replica_of};
+use super::machine::{MachineLayout, replica_of};
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::PartitionView;
@@ -66,7 +66,7 @@ impl DiskLevel {
     }
 }
 
-impl MachinePlaces {
+impl MachineLayout {
     /// Returns the layout with the disk drawn lower if the scenario enlarges the disks later, so that the cylinder has
     /// space to grow.
     pub(super) fn with_disk_of(&self, world: Focus) -> Self {

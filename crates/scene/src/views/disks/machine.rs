@@ -23,7 +23,7 @@ pub(super) struct Machine {
     pub(super) state: String,
     /// The fill level of the disk; `None` if the disk has no size limit.
     pub(super) level: Option<DiskLevel>,
-    pub(super) places: MachinePlaces,
+    pub(super) layout: MachineLayout,
     /// A lane for each of the broker's replicas of the topic, then one for all other topics.
     pub(super) lanes: Vec<ReplicaLane>,
     /// How records get from the page cache to the disk; `None` if nothing is being written or the memory is not drawn.
@@ -32,7 +32,7 @@ pub(super) struct Machine {
 
 /// The bounds of a machine's frame, memory and disk.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) struct MachinePlaces {
+pub(super) struct MachineLayout {
     /// The whole machine. Its name is at the top.
     pub(super) frame: Rect,
     /// The page cache, if it is drawn. Without it, all records are drawn on the disk.
@@ -109,7 +109,7 @@ pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16)
         .replica(world.topic_id()?.partition_at(partition))
 }
 
-impl MachinePlaces {
+impl MachineLayout {
     /// The height of a machine's header. `FOOT` is the height of a lane's label.
     pub(super) const HEAD: f64 = 26.0;
     const FOOT: f64 = 22.0;
@@ -165,23 +165,23 @@ impl Machine {
         (world, shown): (Focus, &ShownRun),
         broker: &BrokerView,
         partitions: &[PartitionView],
-        places: MachinePlaces,
+        layout: MachineLayout,
         scale: &MachineScale,
     ) -> Self {
         let own = partitions.iter().filter(|row| row.replicas.contains(&broker.id));
         let mut lanes: Vec<_> = own
             .clone()
-            .map(|row| replica_lane(world, broker, row, &places, scale))
+            .map(|row| replica_lane(world, broker, row, &layout, scale))
             .collect();
         if scale.lanes > partitions.len() {
-            lanes.extend(other_topics(world, broker.id, &places, scale));
+            lanes.extend(other_topics(world, broker.id, &layout, scale));
         }
         let ways = own.filter_map(|row| way_to_disk(world, broker, replica_of(&world, broker.id, row.index)?));
         let (status, level) = (
             ProcessStatus::from_broker(broker, &shown.view),
-            DiskLevel::new(world, broker.id, partitions, places.disk),
+            DiskLevel::new(world, broker.id, partitions, layout.disk),
         );
-        if level.is_some() && places.memory.is_none() {
+        if level.is_some() && layout.memory.is_none() {
             lanes.iter_mut().for_each(|lane| lane.blocks.clear());
         }
         Self {
@@ -190,15 +190,15 @@ impl Machine {
             status,
             state: status.broker_text(broker),
             level,
-            way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
-            places,
+            way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| layout.memory.is_some()),
+            layout,
             lanes,
         }
     }
 
     /// Whether the records are shown only as the disk's fill level, without blocks.
     pub(super) fn has_only_level(&self) -> bool {
-        self.level.is_some() && self.places.memory.is_none()
+        self.level.is_some() && self.layout.memory.is_none()
     }
 
     /// Returns the lane of the broker's replica of `partition`, if it has one.
@@ -240,10 +240,10 @@ fn replica_lane(
     world: Focus,
     broker: &BrokerView,
     row: &PartitionView,
-    places: &MachinePlaces,
+    layout: &MachineLayout,
     scale: &MachineScale,
 ) -> ReplicaLane {
-    let (rect, in_memory) = places.lane(row.index.into(), scale.lanes);
+    let (rect, in_memory) = layout.lane(row.index.into(), scale.lanes);
     let replica = replica_of(&world, broker.id, row.index);
     let [start, on_disk, end, lost_end] =
         replica.map_or([0; 4], |replica| stretches(world, broker, replica, in_memory.is_some()));
@@ -253,14 +253,14 @@ fn replica_lane(
     // A block takes the worst state of any of its records.
     let first_in_memory = if on_disk < lost_end { on_disk / each } else { after(end) };
     let block = |number: u64| {
-        let (area, place, state) = match in_memory.filter(|_| number >= first_in_memory) {
+        let (area, slot, state) = match in_memory.filter(|_| number >= first_in_memory) {
             Some(area) if lost_end > end => (area, number - first_in_memory, BlockState::Lost),
             Some(area) => (area, number - first_in_memory, BlockState::InMemory),
             None => (rect, number - first, BlockState::Stored),
         };
         RecordBlock {
             number,
-            rect: scale.stack.within(area).place(place),
+            rect: scale.stack.within(area).slot(slot),
             state,
             from: None,
         }
@@ -279,15 +279,15 @@ fn replica_lane(
     }
 }
 
-fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &MachineScale) -> Option<ReplicaLane> {
+fn other_topics(world: Focus, broker: BrokerId, layout: &MachineLayout, scale: &MachineScale) -> Option<ReplicaLane> {
     let partitions = world.authoritative_image().partitions.iter();
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
-    let (replica_count, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
+    let (replica_count, rect) = (others.count() as u64, layout.lane(scale.lanes - 1, scale.lanes).0);
     let stack = Stack::fitting(rect, replica_count.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,
-        rect: stack.place(number),
+        rect: stack.slot(number),
         state: BlockState::Stored,
         from: None,
     };

@@ -126,20 +126,20 @@ fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
 }
 
 fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
-    let (places, status, id) = (machine.places, machine.status, format!("machine-{}", machine.broker.0));
+    let (layout, status, id) = (machine.layout, machine.status, format!("machine-{}", machine.broker.0));
     let mut shapes = match status {
-        ProcessStatus::Running => symbols::card(places.frame, false, None),
-        ProcessStatus::Removed => vec![symbols::empty_card(places.frame)],
-        _ if status.runs() => symbols::card(places.frame, false, Some(status.ink())),
-        _ => symbols::dead_card(places.frame, status.ink()),
+        ProcessStatus::Running => symbols::card(layout.frame, false, None),
+        ProcessStatus::Removed => vec![symbols::empty_card(layout.frame)],
+        _ if status.runs() => symbols::card(layout.frame, false, Some(status.ink())),
+        _ => symbols::dead_card(layout.frame, status.ink()),
     };
     shapes.extend(head(machine));
     if status != ProcessStatus::Removed {
-        shapes.extend(places.memory.into_iter().flat_map(|memory| chip(machine, memory)));
-        let bow = (places.disk.w * 0.03).min(6.0);
+        shapes.extend(layout.memory.into_iter().flat_map(|memory| chip(machine, memory)));
+        let bow = (layout.disk.w * 0.03).min(6.0);
         let body = Rect {
-            h: places.disk.h - bow / 2.0,
-            ..places.disk
+            h: layout.disk.h - bow / 2.0,
+            ..layout.disk
         };
         let [side, whole] = symbols::cylinder_paths(body, bow, body.y);
         let is_full = machine.level.as_ref().is_some_and(|level| level.percent >= 99);
@@ -148,7 +148,7 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
             machine
                 .level
                 .iter()
-                .flat_map(|one| level(one, places.disk, machine.has_only_level())),
+                .flat_map(|one| level(one, layout.disk, machine.has_only_level())),
         );
         shapes.push(
             if is_full {
@@ -167,16 +167,16 @@ fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
         );
     }
     sheet.layer(&id, shapes);
-    for (lane, place) in machine.lanes.iter().map(|lane| (lane, lane.partition.unwrap_or(255))) {
-        let lane_id = u16::from(machine.broker.0) << 8 | place;
+    for (lane, partition) in machine.lanes.iter().map(|lane| (lane, lane.partition.unwrap_or(255))) {
+        let lane_id = u16::from(machine.broker.0) << 8 | partition;
         lane.blocks
             .iter()
             .for_each(|block| sheet.record(tile(block, lane_id, colour(lane.partition))));
     }
-    sheet.target(Target::Broker(machine.broker), places.frame);
+    sheet.target(Target::Broker(machine.broker), layout.frame);
     sheet.thing(
         id,
-        places.frame,
+        layout.frame,
         machine.description(),
         Click::on(Target::Broker(machine.broker)),
     );
@@ -193,7 +193,7 @@ fn head(machine: &Machine) -> Vec<Shape> {
         (0.62, -0.12),
         (0.12, -0.12),
     ];
-    let (frame, is_off) = (machine.places.frame, machine.status == ProcessStatus::PoweredOff);
+    let (frame, is_off) = (machine.layout.frame, machine.status == ProcessStatus::PoweredOff);
     let at = Point::new(frame.x + 13.0, frame.y + 13.0);
     let mut shapes = vec![
         if is_off { Ink::Edge } else { Ink::Ok }
@@ -237,7 +237,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         (-0.9, 0.0),
         (-0.35, 0.0),
     ];
-    let (disk, mut pins) = (machine.places.disk, PathData::default());
+    let (disk, mut pins) = (machine.layout.disk, PathData::default());
     for y in [memory.y - 1.0, memory.bottom() + 1.0] {
         pins.add_lines(&[(memory.x + 3.0, y), (memory.right() - 3.0, y)]);
     }
@@ -250,7 +250,7 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
         Point::new(memory.centre().x, memory.bottom() + 0.46 * gap),
         (0.32 * gap).min(12.0),
     );
-    if machine.places.frame.w >= NARROW {
+    if machine.layout.frame.w >= NARROW {
         shapes.push(Ink::Soft.text(text_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
         shapes.push(Ink::Soft.text(text_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
     }
@@ -274,15 +274,15 @@ fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
 /// pale background for them.
 fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     let (opacity, x, mut shapes) = (if is_alone { 1.0 } else { 0.35 }, disk.centre().x, Vec::new());
-    for (kind, place) in &level.strata {
+    for (kind, bounds) in &level.strata {
         match kind {
             Stratum::Log(partition) => {
-                shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*place, 0.0));
+                shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*bounds, 0.0));
             }
             Stratum::Deleted => {
-                shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*place, 0.0));
-                let name = text_at(x, place.centre().y, 12.0, "deleted").middle();
-                shapes.extend((is_alone && place.h >= 24.0).then(|| Ink::Text.text(name)));
+                shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*bounds, 0.0));
+                let name = text_at(x, bounds.centre().y, 12.0, "deleted").middle();
+                shapes.extend((is_alone && bounds.h >= 24.0).then(|| Ink::Text.text(name)));
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The layout of the view *Disks*: the machines in their racks, and the producers above them.
 
 use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
-use super::machine::{Machine, MachinePlaces, MachineScale, ReplicaRole, replica_of, stretches};
+use super::machine::{Machine, MachineLayout, MachineScale, ReplicaRole, replica_of, stretches};
 use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
 use partitura_draw::symbols::Stack;
@@ -83,15 +83,15 @@ impl DisksScene {
         let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
         sort_by_key(&mut brokers, |broker| &broker.rack);
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
-        let places: Vec<_> = frames
+        let layouts: Vec<_> = frames
             .iter()
-            .map(|frame| MachinePlaces::new(*frame, has_memory).with_disk_of(world))
+            .map(|frame| MachineLayout::new(*frame, has_memory).with_disk_of(world))
             .collect();
         let lanes = (partitions.len() + usize::from(shown.details.is_free() || !has_memory)).max(1);
-        let scale = scale(world, &brokers, partitions, &places[0], lanes);
-        let machines = brokers.iter().zip(places);
+        let scale = scale(world, &brokers, partitions, &layouts[0], lanes);
+        let machines = brokers.iter().zip(layouts);
         let machines =
-            machines.map(|(broker, places)| Machine::new((world, shown), broker, partitions, places, &scale));
+            machines.map(|(broker, layouts)| Machine::new((world, shown), broker, partitions, layouts, &scale));
         let mut scene = Self {
             size: (
                 width,
@@ -122,7 +122,7 @@ impl DisksScene {
         };
         let first = leader.blocks.first().map_or(0, |block| block.number);
         for machine in &mut self.machines {
-            let top = machine.places.memory.map(|memory| memory.y);
+            let top = machine.layout.memory.map(|memory| memory.y);
             for lane in machine
                 .lanes
                 .iter_mut()
@@ -169,7 +169,7 @@ impl Receipts {
         );
         let block = |number| RecordBlock {
             number,
-            rect: stack.place(number),
+            rect: stack.slot(number),
             state: if number < kept {
                 BlockState::Stored
             } else {
@@ -233,7 +233,7 @@ fn scale(
     world: Focus,
     brokers: &[&BrokerView],
     partitions: &[PartitionView],
-    places: &MachinePlaces,
+    layout: &MachineLayout,
     lanes: usize,
 ) -> MachineScale {
     let on_disk = if lanes <= 2 { 100 } else { 24 };
@@ -242,10 +242,10 @@ fn scale(
         .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
     let needs = replicas.filter_map(|(broker, partition)| {
         let replica = replica_of(&world, broker.id, partition)?;
-        let [start, flushed, _, end] = stretches(world, broker, replica, places.memory.is_some());
+        let [start, flushed, _, end] = stretches(world, broker, replica, layout.memory.is_some());
         Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))
     });
-    let (disk, memory) = places.lane(0, lanes);
+    let (disk, memory) = layout.lane(0, lanes);
     MachineScale {
         lanes,
         records_per_block: needs.max().unwrap_or(1),

@@ -78,26 +78,26 @@ fn each_block_is_in_its_part_of_its_machine_and_machines_do_not_overlap() {
     ] {
         for scene in scenes(parts, seconds) {
             for (index, machine) in scene.machines.iter().enumerate() {
-                let places = machine.places;
-                assert!(Rect::new(0.0, 0.0, scene.size.0, scene.size.1).contains(&places.frame));
+                let layout = machine.layout;
+                assert!(Rect::new(0.0, 0.0, scene.size.0, scene.size.1).contains(&layout.frame));
                 assert!(
                     scene.machines[..index]
                         .iter()
-                        .all(|other| !other.places.frame.overlaps(&places.frame))
+                        .all(|other| !other.layout.frame.overlaps(&layout.frame))
                 );
                 assert_eq!(
                     scene
                         .racks
                         .iter()
-                        .filter(|rack| rack.rect.contains(&places.frame))
+                        .filter(|rack| rack.rect.contains(&layout.frame))
                         .count(),
                     1
                 );
                 for block in machine.lanes.iter().flat_map(|lane| &lane.blocks) {
-                    let part = places
+                    let part = layout
                         .memory
                         .filter(|_| block.state != BlockState::Stored)
-                        .unwrap_or(places.disk);
+                        .unwrap_or(layout.disk);
                     assert!(
                         part.contains(&block.rect) && block.rect.w > 0.0,
                         "{parts}: {block:?} in {part:?}"

@@ -75,7 +75,7 @@ impl FlowScene {
                 .find(|link| (link.partition, link.node) == (record.partition, node));
             let ends = link.map(|link| link.ends).into_iter();
             way.extend(ends.flat_map(|[from, to]| (0..=6).map(move |step| on_curve(from, to, f64::from(step) / 6.0))));
-            way.extend(self.card(node).map(|card| card.places().dial().0));
+            way.extend(self.card(node).map(|card| card.layout().dial().0));
         }
         let side_lane = |station| self.side_lanes.iter().find(|lane| lane.station == station);
         if let Some(card) = at
@@ -83,7 +83,7 @@ impl FlowScene {
             .and_then(|lane| lane.card)
             .filter(|_| at != Some(to))
         {
-            way.push(card.places().dial().0);
+            way.push(card.layout().dial().0);
         }
         if let Some(lane) = side_lane(to).filter(|_| at != Some(to)) {
             let exit = way.last().map(|last| Point::new(lane.chute[0].x, last.y));

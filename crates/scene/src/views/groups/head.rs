@@ -35,13 +35,13 @@ fn metric(id: &'static str, name: &'static str, value: impl Into<String>, note: 
 
 const UNKNOWN: &str = "–";
 
-/// Returns the metrics above the chart. `places` lists the partitions that the group's consumers have owned, with their
-/// names.
+/// Returns the metrics above the chart. `partitions` lists the partitions that the group's consumers have owned, with
+/// their names.
 pub fn metrics(
     group: &GroupView,
     history: Option<&GroupHistory>,
     run: &Run,
-    places: &[(PartitionId, String)],
+    partitions: &[(PartitionId, String)],
     now: Micros,
 ) -> Vec<GroupMetric> {
     let is_modern = group.protocol == "consumer";
@@ -80,14 +80,14 @@ pub fn metrics(
         metric("coordinator", "Coordinator", coordinator, ""),
     ];
     if let Some(history) = history {
-        all.extend(costs(history, places, now));
+        all.extend(costs(history, partitions, now));
     }
     all
 }
 
 /// Returns the metrics for the cost of rebalancing: the number of rebalances, the time without an owner, and the
 /// members that the last rebalance stopped.
-fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [GroupMetric; 3] {
+fn costs(history: &GroupHistory, partitions: &[(PartitionId, String)], now: Micros) -> [GroupMetric; 3] {
     let mut going_us = history.rebalancing_us;
     if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
         going_us += now - last.from_us;
@@ -97,9 +97,9 @@ fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) 
         us => format!("{} in all", time_down(us)),
     };
     let rebalances = metric("rebalances", "Rebalances", grouped(history.rebalanced), took);
-    let free = places
+    let free = partitions
         .iter()
-        .map(|(place, name)| (history.unowned_us(*place, now), name));
+        .map(|(partition, name)| (history.unowned_us(*partition, now), name));
     let sum: Micros = free.clone().map(|(us, _)| us).sum();
     let worst = free.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
     let note = worst.map(|(us, name)| format!("worst {name} {}", time_down(us)));

@@ -165,7 +165,7 @@ pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
 
 /// Lays out a lane for each partition. `top` is the upper edge of the first lane.
 pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
-    let height = bar_height(past.places.len()).max(10.0);
+    let height = bar_height(past.partitions.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
         let mut spans: Vec<&OwnershipSpan> = past.spans.iter().filter(|span| span.partition == *partition).collect();
@@ -204,11 +204,11 @@ pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane
         y += h + BETWEEN;
         lane
     };
-    past.places.iter().map(lane).collect()
+    past.partitions.iter().map(lane).collect()
 }
 
 fn name_of(past: &Past, partition: PartitionId) -> &str {
-    let found = past.places.iter().find(|(place, _)| *place == partition);
+    let found = past.partitions.iter().find(|(id, _)| *id == partition);
     found.map_or("?", |(_, name)| name)
 }
 

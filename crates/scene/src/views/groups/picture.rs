@@ -51,8 +51,8 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
 
 fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
     let ink = if band.is_open { Ink::Warn } else { Ink::Focus };
-    let mut place = Rect::new(band.x, chart.top - 4.0, band.w, chart.bottom - chart.top + 4.0);
-    sheet.back.push(ink.fill().faded(0.17).rect(place, 0.0));
+    let mut bounds = Rect::new(band.x, chart.top - 4.0, band.w, chart.bottom - chart.top + 4.0);
+    sheet.back.push(ink.fill().faded(0.17).rect(bounds, 0.0));
     if let Some(label) = &band.label {
         // The line of an upper label reaches down to its band.
         let height = ROW * f64::from(label.row + 1);
@@ -69,11 +69,11 @@ fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
             Ink::Text.text(line(7.0, &label.first)),
             Ink::Soft.text(line(21.0, &label.second)),
         ]);
-        place = Rect { h: ROW, ..frame };
+        bounds = Rect { h: ROW, ..frame };
     }
     let id = format!("rebalance-{}", sheet.drawing.things.len());
     sheet
-        .thing(id, place, band.title.clone(), Click::on(Target::Cause(band.reason)))
+        .thing(id, bounds, band.title.clone(), Click::on(Target::Cause(band.reason)))
         .value = Some(band.generation.into());
 }
 
@@ -150,7 +150,7 @@ fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
         symbol.ink()
     };
     let line =
-        |(note, place): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(place), 10.0, note);
+        |(note, index): (&String, u8)| text_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(index), 10.0, note);
     shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
     sheet.target(Target::Consumer(number), rect);
     sheet.thing(id, rect, said, Click::on(Target::Consumer(number)));

@@ -52,7 +52,7 @@ impl GroupsScene {
         Self {
             mark: SymptomMark::from_worst(symptoms),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
-            metrics: head::metrics(group, history, run, &past.places, view.now_us),
+            metrics: head::metrics(group, history, run, &past.partitions, view.now_us),
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
             members: if is_of_topic {
@@ -76,9 +76,9 @@ fn members_elsewhere(group: &GroupView, past: &Past, naming: &Labels) -> Printed
         sort(&mut member.assigned);
     }
     let topic = past
-        .places
+        .partitions
         .first()
-        .map(|(place, _)| naming.names.topic(place.topic).to_string());
+        .map(|(partition, _)| naming.names.topic(partition.topic).to_string());
     described::members(&group, &topic.unwrap_or_default())
 }
 
@@ -140,7 +140,7 @@ pub struct Past {
     /// The members, sorted by consumer number.
     pub people: Vec<Person>,
     /// All partitions that have had an owner, ascending, with their names.
-    pub places: Vec<(PartitionId, String)>,
+    pub partitions: Vec<(PartitionId, String)>,
     /// The current symptom of each partition that has one.
     pub marks: ShortMap<PartitionId, SymptomMark>,
     /// The sorted (consumer number, partition) pairs for which the member has ever owned the partition.
@@ -175,8 +175,8 @@ impl Past {
             let mut people: Vec<Person> = people.collect();
             sort_by_key(&mut people, |person| person.consumer);
             let reasons = &run.projections().reasons;
-            Past::from_history(history, reasons, view.now_us, window, people, |place| {
-                naming.partition(place)
+            Past::from_history(history, reasons, view.now_us, window, people, |partition| {
+                naming.partition(partition)
             })
         });
         (past.now_us, past.window) = (view.now_us, window);
@@ -184,13 +184,13 @@ impl Past {
         past.forget_the_gone();
         past.wait_during(run.projections().watch.outages());
         let of_topic = past
-            .places
+            .partitions
             .iter()
-            .filter(|(place, _)| Some(place.topic) == naming.topic);
-        let marks = of_topic.filter_map(|(place, _)| {
+            .filter(|(partition, _)| Some(partition.topic) == naming.topic);
+        let marks = of_topic.filter_map(|(partition, _)| {
             // A missing replica does not concern the group.
-            let symptom = symptoms.of_partition(place.index)?;
-            (symptom.kind != SymptomKind::UnderReplicated).then(|| (*place, symptom.into()))
+            let symptom = symptoms.of_partition(partition.index)?;
+            (symptom.kind != SymptomKind::UnderReplicated).then(|| (*partition, symptom.into()))
         });
         past.marks = marks.collect();
         past
@@ -206,11 +206,11 @@ impl Past {
         called: impl Fn(PartitionId) -> String,
     ) -> Self {
         let (from_us, _) = window.at(now_us);
-        let mut places = Vec::new();
+        let mut partitions = Vec::new();
         let mut rows = Vec::new();
         let mut spans: Vec<OwnershipSpan> = Vec::new();
         for span in history.spans() {
-            insert(&mut places, span.partition);
+            insert(&mut partitions, span.partition);
             insert(&mut rows, (span.consumer, span.partition));
             let until_us = if span.end == SpanEnd::Open {
                 now_us
@@ -221,8 +221,8 @@ impl Past {
         }
         // Keep a partition's last period even if it ended before the window: it tells since when the partition has had
         // no owner.
-        let spans = spans.iter().enumerate().filter(|(place, span)| {
-            let is_last = || spans[place + 1..].iter().all(|later| later.partition != span.partition);
+        let spans = spans.iter().enumerate().filter(|(entry, span)| {
+            let is_last = || spans[entry + 1..].iter().all(|later| later.partition != span.partition);
             span.until_us >= from_us || is_last()
         });
         let spans: Vec<OwnershipSpan> = spans.map(|(_, span)| *span).collect();
@@ -233,7 +233,7 @@ impl Past {
             now_us,
             window,
             is_modern: false,
-            places: places.into_iter().map(|place| (place, called(place))).collect(),
+            partitions: partitions.into_iter().map(|entry| (entry, called(entry))).collect(),
             marks: ShortMap::new(),
             rows,
             spans,
@@ -309,8 +309,8 @@ impl Past {
 
 /// Inserts `new`, keeping `all` sorted and free of duplicates.
 fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
-    if let Err(place) = all.binary_search(&new) {
-        all.insert(place, new);
+    if let Err(index) = all.binary_search(&new) {
+        all.insert(index, new);
     }
 }
 

@@ -86,7 +86,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
     let (is_quiet, is_part) = (sheet.is_quiet(placed.key), count < total);
     let (mut path, one) = (PathData::default(), bars.part(line, 0, 1));
     if one.w >= 7.0 {
-        (0..count).for_each(|place| path.add_record(bars.part(line, place, place + 1).inset(1.0)));
+        (0..count).for_each(|index| path.add_record(bars.part(line, index, index + 1).inset(1.0)));
     } else {
         path.add_box(bars.part(line, 0, count), 2.0);
     }

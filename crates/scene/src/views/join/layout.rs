@@ -101,13 +101,13 @@ impl Layout {
 
     /// The frame around the lanes of a topic.
     pub(super) fn frame(&self, role: TopicRole) -> Option<Rect> {
-        let lanes = (0..self.lanes(role)).filter_map(|index| self.place(Stop::Lane(role, index)));
+        let lanes = (0..self.lanes(role)).filter_map(|index| self.bounds(Stop::Lane(role, index)));
         Some(lanes.reduce(|all, lane| all.union(&lane))?.inset(-4.0))
     }
 
     /// Returns the bounds of a stop, or `None` if it is not drawn. A lane that the application reads is level with its
     /// task.
-    pub(super) fn place(&self, stop: Stop) -> Option<Rect> {
+    pub(super) fn bounds(&self, stop: Stop) -> Option<Rect> {
         match stop {
             Stop::Source(role) => {
                 let x = if role == TopicRole::Table {
@@ -140,7 +140,7 @@ impl Layout {
 
     /// Returns the edge from one stop to the next, or `None` if either is not drawn.
     pub(super) fn course(&self, from: Stop, to: Stop) -> Option<Course> {
-        let (start, end) = (self.place(from)?, self.place(to)?);
+        let (start, end) = (self.bounds(from)?, self.bounds(to)?);
         let (from_x, to_x) = if start.x < end.x {
             (start.right(), end.x)
         } else {
@@ -154,7 +154,7 @@ impl Layout {
 
     /// Returns the slots for records in a lane, in offset order. A table row is wider than a stream record.
     pub(super) fn slots(&self, role: TopicRole, index: u16) -> Vec<Rect> {
-        let Some(lane) = self.place(Stop::Lane(role, index)) else {
+        let Some(lane) = self.bounds(Stop::Lane(role, index)) else {
             return Vec::new();
         };
         let is_table = role == TopicRole::Table;
@@ -166,8 +166,8 @@ impl Layout {
         };
         let count = (((lane.w - 3.0) / (width + 3.0)) as u32).clamp(1, 8);
         let margin = (lane.w - f64::from(count) * (width + 3.0) + 3.0) / 2.0;
-        let slot = |place: u32| {
-            let away = margin + f64::from(place) * (width + 3.0) + width / 2.0;
+        let slot = |slot_index: u32| {
+            let away = margin + f64::from(slot_index) * (width + 3.0) + width / 2.0;
             let x = if is_table { lane.right() - away } else { lane.x + away };
             around(Point::new(x, lane.centre().y + 3.0), width, self.tile)
         };

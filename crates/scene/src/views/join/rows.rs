@@ -98,7 +98,7 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
             let is_miss = placed.kind == LineKind::Miss;
             if is_miss {
                 shapes.push(fault.fill().faded(0.12).record(row));
-                shapes.push(symbols::empty_places([row], fault));
+                shapes.push(symbols::empty_slots([row], fault));
             }
             shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
             shapes.extend(cross_symbol(symbol.0, symbol.1, fault));

@@ -48,7 +48,10 @@ impl<'j> Task<'j> {
 pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
     let state = scene.topology.table.map_or(LineKind::Count, |_| LineKind::Row);
     let task = |index: u16| {
-        let (rect, owner) = (scene.layout.place(Stop::Task(index))?, owner(scene.topology.app, index));
+        let (rect, owner) = (
+            scene.layout.bounds(Stop::Task(index))?,
+            owner(scene.topology.app, index),
+        );
         let store = owner.and_then(|(_, app)| app.stores().iter().find(|store| store.partition.index == index));
         // A task without a consumer shows no records, because its state was lost with the consumer.
         let processed = owner.map_or_else(Vec::new, |_| scene.journeys.of_task(index));
@@ -67,13 +70,13 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         let placed = own
             .into_iter()
             .enumerate()
-            .map(|(place, ((kind, key), line))| PlacedLine {
+            .map(|(line_index, ((kind, key), line))| PlacedLine {
                 kind,
                 key,
                 line,
                 rect: Rect::new(
                     bounds.x,
-                    bounds.y + place as f64 * height + gap / 2.0,
+                    bounds.y + line_index as f64 * height + gap / 2.0,
                     bounds.w,
                     height - gap,
                 ),

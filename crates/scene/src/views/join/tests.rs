@@ -94,7 +94,7 @@ fn runs_of_other_shapes_are_legible() {
         for size in SIZES {
             let drawing = drawing(&playback, ViewId::Join, size);
             assert_eq!(drawing.faults(), [""; 0], "{link}, {size:?}");
-            assert!(drawing.place_of("group").is_some(), "{link}");
+            assert!(drawing.bounds_of("group").is_some(), "{link}");
         }
     }
 }

@@ -65,7 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
             draw_topic(sheet, scene, role, topic, frame);
         }
     }
-    if let Some((app, rect)) = scene.topology.repartition.zip(scene.layout.place(Stop::Repartition)) {
+    if let Some((app, rect)) = scene.topology.repartition.zip(scene.layout.bounds(Stop::Repartition)) {
         let name = app.group().name();
         sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
         let (from, to) = (&app.topic().name, &scene.topology.app.topic().name);
@@ -91,7 +91,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     let mut shapes = vec![Ink::Edge.stroke(1.0).faded(0.6).rect(frame, 12.0)];
     let mut tiles: Vec<Tile> = Vec::new();
     for index in 0..drawn {
-        let Some(rect) = scene.layout.place(Stop::Lane(role, index)) else {
+        let Some(rect) = scene.layout.bounds(Stop::Lane(role, index)) else {
             continue;
         };
         shapes.extend(lane(rect, None));

@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             continue;
         }
         remaining -= usize::from(travels);
-        let [start, end] = [from, to].map(|stop| place_at(sheet, scene, (tasks, bars), journey, stop));
+        let [start, end] = [from, to].map(|stop| bounds_at(sheet, scene, (tasks, bars), journey, stop));
         let Some(end) = end else { continue };
         let (rect, origin) = match start.zip(scene.layout.course(from, to)) {
             Some((start, course)) => {
@@ -68,10 +68,10 @@ fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
 }
 
 /// Returns the bounds of a record at one of its stops, or `None` if the stop is not drawn.
-fn place_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Journey, stop: Stop) -> Option<Rect> {
+fn bounds_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Journey, stop: Stop) -> Option<Rect> {
     let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
     match stop {
-        Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.place(stop)?.centre())),
+        Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.bounds(stop)?.centre())),
         Stop::Lane(role, index) => {
             let (shown, slots) = (scene.in_lane(sheet, role, index), scene.layout.slots(role, index));
             let own = shown.iter().find(|(other, _)| std::ptr::eq(*other, journey));

@@ -1,14 +1,14 @@
 //! The partition that each client library chooses for a key, and whether two services would split the key's records.
 
 use partitura_format::{grouped, percent_exact};
-use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
+use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, client_placements, disagreement, told_apart};
 use tiny_sort::stable::sort_by_key;
 
 /// A table row with the clients that choose the same partition for a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct PlaceRow {
+pub struct ClientPartitionRow {
     /// The partition as text: `P3`, or `any` if the key does not decide it.
-    pub place: String,
+    pub partition: String,
     /// Whether the Java client chooses this partition.
     pub is_javas: bool,
     /// The names of the first few clients, as one line.
@@ -34,9 +34,9 @@ pub struct ClientRow {
 
 /// Returns a row for each partition that some client chooses for `key`, Java's first. Keeps only clients whose name,
 /// language, setting or hash contains `wanted`.
-pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<PlaceRow> {
+pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<ClientPartitionRow> {
     let wanted = wanted.trim().to_ascii_lowercase();
-    let row = |place: ClientPlacement| {
+    let row = |placement: ClientPlacement| {
         let is_wanted = |client: &&Client| {
             let (library, rule) = (client.library, client.partitioner());
             let texts = [
@@ -48,18 +48,18 @@ pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<PlaceRow> {
             ];
             texts.iter().any(|text| text.to_ascii_lowercase().contains(&wanted))
         };
-        let clients: Vec<Client> = place.clients.iter().filter(is_wanted).copied().collect();
-        (!clients.is_empty()).then(|| PlaceRow {
-            place: named(place.partition),
-            is_javas: place.is_javas,
+        let clients: Vec<Client> = placement.clients.iter().filter(is_wanted).copied().collect();
+        (!clients.is_empty()).then(|| ClientPartitionRow {
+            partition: named(placement.partition),
+            is_javas: placement.is_javas,
             who: who(&clients),
             clients: clients
                 .iter()
-                .map(|client| client_row(*client, place.how(*client, partitions)))
+                .map(|client| client_row(*client, placement.how(*client, partitions)))
                 .collect(),
         })
     };
-    places(key, partitions).into_iter().filter_map(row).collect()
+    client_placements(key, partitions).into_iter().filter_map(row).collect()
 }
 
 fn client_row(client: Client, how: String) -> ClientRow {
@@ -107,7 +107,7 @@ fn who(clients: &[Client]) -> String {
 }
 
 /// The maximum number of partitions, besides Java's, that the verdict names.
-const PLACES: usize = 3;
+const MAX_OTHER_PARTITIONS: usize = 3;
 
 /// Explains what happens if services with different clients write the same key. The flag is `true` if the text is a
 /// warning.
@@ -117,17 +117,17 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     }
     let mut java = None;
     let mut others: Vec<ClientPlacement> = Vec::new();
-    for mut place in places(key, partitions) {
-        if place.is_javas {
-            java = place.partition;
+    for mut placement in client_placements(key, partitions) {
+        if placement.is_javas {
+            java = placement.partition;
             continue;
         }
         // Clients that ignore keys scatter the records of every key, which is a different problem.
-        place
+        placement
             .clients
             .retain(|client| client.is_default() && client.partitioner().by_key.hash().is_some());
-        if !place.clients.is_empty() {
-            others.push(place);
+        if !placement.clients.is_empty() {
+            others.push(placement);
         }
     }
     if others.is_empty() {
@@ -136,13 +136,13 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
         return (false, text.to_owned());
     }
     // The partition that most clients choose comes first.
-    sort_by_key(&mut others, |place| usize::MAX - place.clients.len());
-    others.truncate(PLACES);
-    let other = |place: &ClientPlacement| {
-        let where_to = place
+    sort_by_key(&mut others, |placement| usize::MAX - placement.clients.len());
+    others.truncate(MAX_OTHER_PARTITIONS);
+    let other = |placement: &ClientPlacement| {
+        let where_to = placement
             .partition
             .map_or("any partition".to_owned(), |partition| format!("P{partition}"));
-        format!("one with {} to {where_to}", with(&place.clients))
+        format!("one with {} to {where_to}", with(&placement.clients))
     };
     let others: Vec<String> = others.iter().map(other).collect();
     let text = format!(
@@ -206,14 +206,14 @@ mod tests {
     #[test]
     fn the_table_has_every_client_and_javas_partition_first() {
         let rows = table(b"user-2", 6, "");
-        assert_eq!((&*rows[0].place, rows[0].is_javas), ("P2", true));
+        assert_eq!((&*rows[0].partition, rows[0].is_javas), ("P2", true));
         assert_eq!(rows[0].clients[0].name, "KafkaProducer (Apache Kafka)");
         assert!(rows[0].who.starts_with("KafkaProducer (Apache Kafka), ") && rows[0].who.ends_with(" more"));
         assert_eq!(
             rows.iter().map(|row| row.clients.len()).sum::<usize>(),
             Client::all().count()
         );
-        assert_eq!(rows.last().map(|row| &*row.place), Some("any"));
+        assert_eq!(rows.last().map(|row| &*row.partition), Some("any"));
     }
 
     #[test]

@@ -78,11 +78,11 @@ pub fn metrics(
     partitions: u32,
     tile: &dyn Fn(KeyAt, usize) -> KeyMark,
 ) -> LoadMetrics {
-    let observed = in_file.and_then(|places| places.shares(keys, partitions));
+    let observed = in_file.and_then(|key_partitions| key_partitions.shares(keys, partitions));
     let shares = observed.unwrap_or_else(|| shares(keys, partitions));
     let partitions = shares.partitions.len() as u32;
     let partitions_of_key = |at: KeyAt| match in_file {
-        Some(places) => places.of(at).collect(),
+        Some(key_partitions) => key_partitions.of(at).collect(),
         None => vec![keys.partition(at, partitions)],
     };
     let Skew {

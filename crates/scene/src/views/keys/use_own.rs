@@ -59,7 +59,7 @@ pub fn told(import: &Import) -> Vec<String> {
         percent_exact(u64::from(covered_permille))
     )];
     let partitioner = import.keys.partitioner();
-    if !import.places.is_empty() || partitioner != ClientHash::Java {
+    if !import.key_partitions.is_empty() || partitioner != ClientHash::Java {
         told.push(format!(
             "The run places them with the partitioner {}.",
             partitioner.name()
@@ -97,7 +97,7 @@ pub fn summary(import: &Import) -> String {
         counted(import.keys.len() as u64, "key")
     );
     if import.without_key.rows > 0 {
-        let counted_in = if import.places.is_empty() {
+        let counted_in = if import.key_partitions.is_empty() {
             "they spread evenly, and are not in the bars"
         } else {
             "they count only in the load that the file shows"
@@ -113,7 +113,7 @@ pub fn summary(import: &Import) -> String {
 pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
     let placed = placed.map(Placed::sentence);
     let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
-    let in_file = import.places.sentences();
+    let in_file = import.key_partitions.sentences();
     in_file.into_iter().chain(placed).chain(schema).collect()
 }
 
@@ -160,7 +160,7 @@ pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
         return weightless.then(|| "All weights are 0: is that the right column?".to_owned());
     }
     let rows = grouped(import.rows);
-    if !import.places.is_empty() {
+    if !import.key_partitions.is_empty() {
         return None;
     }
     if import.bad.total() == import.rows {
@@ -282,7 +282,7 @@ mod tests {
             .collect();
         let guess = partitura_keys::detect(text.as_bytes());
         let import = import(&guess.layout, &text);
-        let placed = placed(&import.keys, &import.places, None);
+        let placed = placed(&import.keys, &import.key_partitions, None);
         let told = writers(&import, placed.as_ref());
         assert!(told.len() == 2 && told[1].contains("consistent_random"), "{told:?}");
     }

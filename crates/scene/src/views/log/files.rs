@@ -20,8 +20,8 @@ pub const HEADS: [&str; 4] = [
 pub fn rows(log: &Log) -> Vec<[String; 4]> {
     let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
-    let line = |place: usize| {
-        let (segment, indexes) = (&log.segments()[place], log.indexes(place));
+    let line = |index: usize| {
+        let (segment, indexes) = (&log.segments()[index], log.indexes(index));
         let offsets = indexes
             .offsets
             .iter()

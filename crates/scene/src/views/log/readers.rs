@@ -78,8 +78,8 @@ impl Reader {
             .find(|owned| owned.partition == id.index);
         let position = owned.map(|owned| owned.processed).max(own.committed).unwrap_or(0);
         let hides = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
-        let has_got = |place: &usize| {
-            let column = &strip.columns[*place];
+        let has_got = |index: &usize| {
+            let column = &strip.columns[*index];
             let offset = column.offsets.start;
             let is_aborted = |producer| Outcome::at(log, producer, offset) == Outcome::Aborted;
             matches!(column.content, ColumnContent::Record { .. })

@@ -126,7 +126,7 @@ impl LogStrip {
         offsets: &dyn Fn(usize) -> Range<Offset>,
         columns_of: &dyn Fn(Range<Offset>, usize, usize) -> Vec<StripColumn>,
     ) -> Self {
-        let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
+        let mut groups: Vec<Range<usize>> = (0..count).map(|index| index..index + 1).collect();
         if count > FRAMES {
             groups.splice(2..count + 3 - FRAMES, Some(2..count + 3 - FRAMES));
         }
@@ -180,7 +180,7 @@ impl LogStrip {
     /// Returns the index of the column border in front of `offset`: the number of columns that end at or before it.
     pub(crate) fn border(&self, offset: Offset) -> usize {
         let is_before = |column: &StripColumn| !column.offsets.is_empty() && column.offsets.end <= offset;
-        self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
+        self.columns.iter().rposition(is_before).map_or(0, |index| index + 1)
     }
 
     /// Whether the record of a column is only in the remote store.
@@ -281,7 +281,7 @@ fn contents<'a>(
         .batch
         .marker()
         .map(|marker| (entry.base_offset, ColumnContent::Marker { commit: marker.commit }));
-    let records = entry.records().skip(entry.place_of(from));
+    let records = entry.records().skip(entry.index_of(from));
     records
         .map(move |(offset, record)| (offset, describe(record)))
         .chain(marker)

@@ -77,9 +77,9 @@ impl Bin {
     }
 
     /// Returns the bounds of the slot with this index in the bin, counted from the bottom.
-    fn scrap(&self, place: u64) -> Rect {
+    fn scrap(&self, index: u64) -> Rect {
         let Rect { x, y, w, h } = self.rect;
-        let (column, level) = ((place % 3) as f64, (place / 3) as f64);
+        let (column, level) = ((index % 3) as f64, (index / 3) as f64);
         around(
             Point::new(x + (0.29 + 0.21 * column) * w, y + (0.86 - 0.2 * level) * h),
             0.17 * w,
@@ -97,8 +97,8 @@ impl Bin {
     ) -> Tile {
         let job = Job::from(message.id);
         let mut onward = Vec::new();
-        if let Some(worker) = deliveries.workers.get(message.place) {
-            onward = deliveries.onward(message.place);
+        if let Some(worker) = deliveries.workers.get(message.consumer_index) {
+            onward = deliveries.onward(message.consumer_index);
             onward.push(Point::new(worker.rect.right(), worker.rect.centre().y));
             onward.extend((rect.centre().x > self.rect.x).then(|| self.mouth()));
         }
@@ -124,9 +124,14 @@ impl Bin {
         pair: [ProcessedMessage; 2],
     ) -> Vec<Shape> {
         let (x, middle, unit) = (self.rect.x - 0.8 * row.unit, row.body.centre().y, row.unit);
-        let beside = |message: &ProcessedMessage| deliveries.workers.get(message.place).map(|worker| worker.door().y);
+        let beside = |message: &ProcessedMessage| {
+            deliveries
+                .workers
+                .get(message.consumer_index)
+                .map(|worker| worker.door().y)
+        };
         let heights = match pair.each_ref().map(beside) {
-            [Some(last), Some(first)] if pair[0].place != pair[1].place => [last, first],
+            [Some(last), Some(first)] if pair[0].consumer_index != pair[1].consumer_index => [last, first],
             _ => [middle + 0.6 * unit, middle - 0.6 * unit],
         };
         let rects = heights.map(|y| row.slot(Point::new(x, y)));

@@ -65,10 +65,10 @@ impl<'r> OtherSide<'r> {
         let beside = sheet.run.world().beside_other_brokers();
         let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);
         let count = consumers.len().min(MAX_LANES);
-        let worker = |(place, consumer): (usize, &OtherConsumer)| Worker {
-            rect: Worker::card(row, place, count, right),
+        let worker = |(index, consumer): (usize, &OtherConsumer)| Worker {
+            rect: Worker::card(row, index, count, right),
             state: match consumer.is_up() {
-                false if was_closed(sheet, place) => WorkerState::Closed,
+                false if was_closed(sheet, index) => WorkerState::Closed,
                 false => WorkerState::Down,
                 true if consumer.is_stuck() => WorkerState::Stuck,
                 true if consumer.processing_us() > usual_us => WorkerState::Slow,
@@ -107,10 +107,10 @@ pub(super) struct Deliveries<'d> {
 }
 
 impl Deliveries<'_> {
-    fn link(&self, place: usize) -> [Course; 2] {
-        let door = self.workers[place].door();
+    fn link(&self, index: usize) -> [Course; 2] {
+        let door = self.workers[index].door();
         let tray = Point::new(door.x - self.tray_width, door.y);
-        [Course::Level((self.exit)(place), tray), Course::Arc(tray, door, 0.0)]
+        [Course::Level((self.exit)(index), tray), Course::Arc(tray, door, 0.0)]
     }
 
     /// Returns the route of a job from the broker to the consumer at `index`.
@@ -239,7 +239,7 @@ fn describe(sheet: &mut Sheet, side: &OtherSide, index: usize, worker: &Worker) 
     if worker.state != WorkerState::Usual {
         sheet.say(description.clone());
     }
-    sheet.part_place(&format!("consumers of {name}"), worker.rect);
+    sheet.part_bounds(&format!("consumers of {name}"), worker.rect);
     let id = format!("{name}-consumer-{}", index + 1);
     sheet.thing(id, worker.rect, description, Click::NOTHING).value = Some(prefetched);
 }

@@ -37,8 +37,8 @@ pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
 /// A queue: a pipe that is open at both ends. Its arrows point to its head.
 pub(super) fn pipe(rect: Rect, head_is_right: bool) -> [Shape; 3] {
     let (mut arrows, count) = (PathData::default(), (rect.w / rect.h) as usize);
-    for place in 0..count {
-        let away = (place as f64 + 0.4) * rect.h;
+    for index in 0..count {
+        let away = (index as f64 + 0.4) * rect.h;
         let (x, back) = if head_is_right {
             (rect.right() - away, -1.0)
         } else {

@@ -56,8 +56,8 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
     let name = sheet.world.topic().name.clone();
     sheet.part(&name, topic, description, Click::NOTHING);
 
-    let places = partitions.iter().enumerate();
-    let lanes: Vec<Lane> = places
+    let indexed = partitions.iter().enumerate();
+    let lanes: Vec<Lane> = indexed
         .filter_map(|(index, partition)| Lane::new(sheet, row, partition, row.lane(index, partitions.len()), right))
         .collect();
     lanes.iter().for_each(|lane| lane.draw(sheet, row));
@@ -106,10 +106,10 @@ pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> O
 /// Returns the job at `offset`, or `None` for a transaction marker or a deleted record.
 pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
     let entry = log.entries_from(offset).next()?;
-    let (place, record) = entry.record_at(offset)?;
+    let (index, record) = entry.record_at(offset)?;
     Some(Job {
         id: (record.subject, record.sequence),
-        sent_us: Some(entry.batch.sent_us(place)),
+        sent_us: Some(entry.batch.sent_us(index)),
     })
 }
 
@@ -301,7 +301,7 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
     }
     sheet.target(Target::Consumer(number), rect);
     sheet.target(Target::Group, rect);
-    sheet.part_place(&consumer.group, rect);
+    sheet.part_bounds(&consumer.group, rect);
     let description = format!("Consumer {number} of Kafka {}.", worker.state_phrase());
     if worker.state != WorkerState::Usual {
         sheet.say(description.clone());

@@ -57,7 +57,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let mut sides = chosen_sides(sheet);
     let is_migrated = |side: &OtherSide| side.product == System::RabbitMq && world.migration().is_some();
     let bounds = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
-    match sides.iter().position(is_migrated).map(|place| sides.remove(place)) {
+    match sides.iter().position(is_migrated).map(|index| sides.remove(index)) {
         None => draw_rows(sheet, bounds, true, &sides),
         Some(queue) => {
             let height = (bounds.h / (1 + sides.len()) as f64).max(MIN_MIGRATION);

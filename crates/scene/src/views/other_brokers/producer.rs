@@ -21,7 +21,7 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
         counted(sheet.world.rate().into(), "job")
     );
     sheet.target(Target::Producers, rect);
-    sheet.part_place(&format!("producers of {}", sheet.world.topic().name), rect);
+    sheet.part_bounds(&format!("producers of {}", sheet.world.topic().name), rect);
     sheet.thing(id.to_owned(), rect, description, Click::NOTHING);
 }
 

@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         .chain([broker])
         .collect();
     cluster.draw_bookkeeper(sheet, row, side, &entry);
-    (0..2).for_each(|place| cluster.draw_broker(sheet, row, side, place));
+    (0..2).for_each(|index| cluster.draw_broker(sheet, row, side, index));
     cluster.draw_producer_side(sheet, row, side);
     let through: Vec<Point> = entry
         .iter()

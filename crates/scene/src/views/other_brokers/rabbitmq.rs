@@ -33,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     let doors = bin.workers_right(row) - Worker::width(row);
     // The tray of prefetched jobs grows at the expense of the queue.
     let longest = (0..workers.len())
-        .map(|place| side.prefetched(place))
+        .map(|index| side.prefetched(index))
         .max()
         .unwrap_or(0);
     let wanted = longest.div_ceil(3).max(1) as f64 * 3.0 * row.pitch() + 0.4 * row.unit;
@@ -129,7 +129,7 @@ impl Broker {
         let key = self.urgent.filter(|_| !sheet.playback.is_asking())?;
         let is_followed = sheet.named.iter().any(|(id, _)| id.0 == key);
         let is_recent = side.history.processed.iter().take(8).any(|message| message.id.0 == key);
-        let is_held = |place| side.model.prefetched(place).take(8).any(|item| item.subject == key);
+        let is_held = |index| side.model.prefetched(index).take(8).any(|item| item.subject == key);
         let is_near = side.model.queued().take(8).any(|item| item.subject == key)
             || (0..side.model.consumers().len()).any(is_held);
         (is_followed || is_recent || is_near).then(|| {

@@ -153,7 +153,7 @@ fn draw_hidden(
         w: width,
         ..bounds
     };
-    for ((_, item, until_us), rect) in abandoned.iter().zip(stack::places(own, abandoned.len(), 2.6 * radius)) {
+    for ((_, item, until_us), rect) in abandoned.iter().zip(stack::slots(own, abandoned.len(), 2.6 * radius)) {
         let left_us = until_us.saturating_sub(now);
         shapes.extend(hidden_job(
             sheet,

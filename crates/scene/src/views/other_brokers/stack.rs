@@ -14,9 +14,9 @@ pub(super) const MAX: usize = 40;
 const DROPPED_US: Micros = 30_000_000;
 
 /// Returns the bounds of `count` tiles, filling `bounds` from the right.
-pub(super) fn places(bounds: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
+pub(super) fn slots(bounds: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
     let stack = Stack::lying(bounds, count as u64, 1.1 * unit);
-    (0..count as u64).map(move |place| stack.place(place))
+    (0..count as u64).map(move |index| stack.slot(index))
 }
 
 /// Draws up to [`MAX`] jobs. Returns their bounding box, or `None` if there is no job.
@@ -29,7 +29,7 @@ pub(super) fn draw(
     entry: &[Point],
 ) -> Option<Rect> {
     let jobs: Vec<Job> = jobs.take(MAX).collect();
-    let rects: Vec<Rect> = places(bounds, jobs.len(), row.unit).collect();
+    let rects: Vec<Rect> = slots(bounds, jobs.len(), row.unit).collect();
     for (job, rect) in jobs.into_iter().zip(&rects) {
         let tile = row.tile(sheet, job, TileRole::Original, *rect, Way { entry, onward: &[] });
         row.put(sheet, tile.looking(look));

@@ -42,7 +42,7 @@ fn the_steps_are_legible() {
 fn a_step_chooses_its_broker_and_the_free_mode_has_all() {
     let brokers = |playback: &Playback| {
         let drawing = picture(playback);
-        ["part sqs", "part pulsar"].map(|part| drawing.place_of(part).is_some())
+        ["part sqs", "part pulsar"].map(|part| drawing.bounds_of(part).is_some())
     };
     assert_eq!(brokers(&open_step("sqs-and-pulsar", 2, 12 * SECOND)), [true, false]);
     assert_eq!(brokers(&open_step("sqs-and-pulsar", 3, 27 * SECOND)), [false, true]);

@@ -28,9 +28,9 @@ pub(super) struct Worker {
 }
 
 impl Worker {
-    /// Returns the bounds of the card of the consumer at index `place` of `count`. The card's right edge is at `right`.
-    pub(super) fn card(row: &Row, place: usize, count: usize, right: f64) -> Rect {
-        let ((height, y), width) = (row.lane(place, count), Self::width(row));
+    /// Returns the bounds of the card of the consumer at index `index` of `count`. The card's right edge is at `right`.
+    pub(super) fn card(row: &Row, index: usize, count: usize, right: f64) -> Rect {
+        let ((height, y), width) = (row.lane(index, count), Self::width(row));
         around(
             Point::new(right - width / 2.0, y),
             width,

@@ -37,8 +37,11 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let foot = Point::new(middle.x + (0.3 * clear).min(clear - 0.6 * size), stored);
     shapes.extend(flag(layout.log_x(), foot, size));
     let label = text_at(rect.x + 4.0, stored, (font - 2.0).max(10.0), "stored");
-    let place = label.bounds();
-    if place.right() < rect.x + 0.55 * rect.w && place.y > rect.y + 1.7 * font && rect.contains(&place) {
+    let label_bounds = label.bounds();
+    if label_bounds.right() < rect.x + 0.55 * rect.w
+        && label_bounds.y > rect.y + 1.7 * font
+        && rect.contains(&label_bounds)
+    {
         shapes.push(Ink::Ok.text(label));
     }
     shapes.extend(way_back(model, layout, rect));

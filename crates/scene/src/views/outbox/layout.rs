@@ -85,11 +85,11 @@ impl Layout {
         let frame = |tiles: f64| 2.0 * padding + (tiles - 1.0) * TILE_GAP;
 
         let (mut x, mut columns) = (MARGIN, Vec::new());
-        for (place, tiles) in (0..).zip(tiles) {
-            let own = frame(tiles) + tiles * tile_width + if place == 0 { 2.0 * strip } else { 0.0 };
-            let (left, wide) = (sheet.ease(place, "x", x), sheet.ease(place, "width", own));
+        for (index, tiles) in (0..).zip(tiles) {
+            let own = frame(tiles) + tiles * tile_width + if index == 0 { 2.0 * strip } else { 0.0 };
+            let (left, wide) = (sheet.ease(index, "x", x), sheet.ease(index, "width", own));
             columns.push(Rect::new(left, bands.columns, wide, height - MARGIN - bands.columns));
-            x += own + if place == 0 { middle } else { between };
+            x += own + if index == 0 { middle } else { between };
         }
         let groups = columns.split_off(2);
         let (database, topic) = (columns[0], columns[1]);

@@ -18,7 +18,7 @@ pub(super) enum Gap {
 
 /// Identifies one of a request's tiles: its row, its outbox entry, an event or an effect.
 #[derive(Debug, Clone, Copy)]
-pub(super) enum Place {
+pub(super) enum RequestTile {
     Row,
     Outbox,
     /// The request's event in the topic. The flag is `true` for a duplicate.
@@ -57,17 +57,17 @@ impl Line<'_> {
 
     /// Creates one of the request's tiles. Only the row, or the first event if there is no row, shows the lesson's
     /// label, so that it appears once.
-    pub(super) fn tile(&self, sheet: &Sheet, place: Place, rect: Rect) -> Tile {
-        let instance = match place {
-            Place::Row => 0,
-            Place::Outbox => 1,
-            Place::Event(is_repeat) => 2 + u16::from(is_repeat),
-            Place::Effect(group, is_repeat) => 4 + 2 * group + u16::from(is_repeat),
+    pub(super) fn tile(&self, sheet: &Sheet, kind: RequestTile, rect: Rect) -> Tile {
+        let instance = match kind {
+            RequestTile::Row => 0,
+            RequestTile::Outbox => 1,
+            RequestTile::Event(is_repeat) => 2 + u16::from(is_repeat),
+            RequestTile::Effect(group, is_repeat) => 4 + 2 * group + u16::from(is_repeat),
         };
         let tile = sheet.tile(self.request.id, instance, rect).reading(&self.name(sheet));
-        match place {
-            Place::Row => tile,
-            Place::Event(false) if !self.request.has_row => tile,
+        match kind {
+            RequestTile::Row => tile,
+            RequestTile::Event(false) if !self.request.has_row => tile,
             _ => tile.without_name(),
         }
     }

@@ -126,16 +126,16 @@ impl<'r> Model<'r> {
 /// newest.
 fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
     let holes = (0..all.len()).rev().filter(|index| all[*index].has_hole());
-    let mut places: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();
+    let mut indexes: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();
     for index in (0..all.len()).rev().step_by(stride) {
-        if places.len() < most && !places.contains(&index) {
-            places.push(index);
+        if indexes.len() < most && !indexes.contains(&index) {
+            indexes.push(index);
         }
     }
-    let first = places.iter().copied().min().unwrap_or(0);
-    let shown = all.into_iter().enumerate().filter(|(index, _)| places.contains(index));
+    let first = indexes.iter().copied().min().unwrap_or(0);
+    let shown = all.into_iter().enumerate().filter(|(index, _)| indexes.contains(index));
     let marked = shown.map(|(index, line)| Line {
-        follows_cut: stride == 1 && index > first && !places.contains(&(index - 1)),
+        follows_cut: stride == 1 && index > first && !indexes.contains(&(index - 1)),
         ..line
     });
     marked.collect()

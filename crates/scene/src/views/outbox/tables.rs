@@ -1,7 +1,7 @@
 //! The database: its rows, its outbox table, the transactions around both, and its log.
 
 use super::layout::Layout;
-use super::line::{Gap, Line, Place};
+use super::line::{Gap, Line, RequestTile};
 use super::model::Model;
 use super::topic::hole;
 use crate::drawing::{Click, Sheet};
@@ -28,7 +28,7 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shapes.push(Ink::Edge.stroke(1.0).path(rule));
         shapes.push(Ink::Soft.text(heading(cell.centre().x, name).fit(table.w + 2.0)));
         if is_outbox {
-            sheet.part_place("outbox", table);
+            sheet.part_bounds("outbox", table);
             let x = layout.log_x();
             let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
             shapes.push(Ink::Edge.stroke(1.5).path(rail));
@@ -57,7 +57,7 @@ pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             shapes.push(Ink::Soft.stroke(1.0).dashed().path(cut));
         }
         if line.request.has_row {
-            sheet.record(line.tile(sheet, Place::Row, cell).along(way.clone()));
+            sheet.record(line.tile(sheet, RequestTile::Row, cell).along(way.clone()));
         } else if line.gap == Some(Gap::NoRow) {
             shapes.extend(hole(cell));
             sheet.say(format!("The event of {} has no row.", line.name(sheet)));
@@ -68,7 +68,7 @@ pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         if line.lsn.is_some() {
             let event = layout.table_cell(index, true);
             shapes.extend(transaction(cell.union(&event), layout));
-            let tile = line.tile(sheet, Place::Outbox, event).along(way.clone());
+            let tile = line.tile(sheet, RequestTile::Outbox, event).along(way.clone());
             let is_deleted = model.topic.setup().systems.deletes_outbox_rows;
             sheet.record(if is_deleted {
                 tile.looking(RecordLook::Void)

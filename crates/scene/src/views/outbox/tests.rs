@@ -21,9 +21,9 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
         (playback.run().world().dictionary().find_key(key).unwrap(), sequence),
     );
     parts.map(|part| {
-        let place = picture.place_of(&format!("part {part}")).unwrap();
+        let bounds = picture.bounds_of(&format!("part {part}")).unwrap();
         let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
-        own.filter(|tile| place.contains(&tile.rect)).count()
+        own.filter(|tile| bounds.contains(&tile.rect)).count()
     })
 }
 
@@ -115,7 +115,7 @@ fn an_event_that_a_snapshot_has_skipped_is_a_hole() {
 #[test]
 fn at_a_high_rate_the_lines_reach_back_to_events_that_have_arrived() {
     let picture = outbox(&open("dual-write;service.rate=200;service.writes=outbox", 6_500_000));
-    let topic = picture.place_of("part orders").unwrap();
+    let topic = picture.bounds_of("part orders").unwrap();
     let events = picture.tiles.iter().filter(|tile| topic.contains(&tile.rect));
     assert!(events.count() >= 3);
 }

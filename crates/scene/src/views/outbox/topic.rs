@@ -1,7 +1,7 @@
 //! The topic with the events, and the groups with their effects.
 
 use super::layout::Layout;
-use super::line::{Gap, Line, Place};
+use super::line::{Gap, Line, RequestTile};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::symbols::{Consumer, Mood, card, cross_symbol, lane};
@@ -81,7 +81,7 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, index, is_repeat));
         match line.gap {
             Some(Gap::NoEvent) => shapes.extend(hole(cells[0])),
-            Some(Gap::Waits) => shapes.push(symbols::empty_places([cells[0]], Ink::Warn)),
+            Some(Gap::Waits) => shapes.push(symbols::empty_slots([cells[0]], Ink::Warn)),
             Some(Gap::NoRow) | None => {}
         }
         if line.has_hole() {
@@ -92,7 +92,9 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             None => model.route(&layout.way(true)),
         };
         for (is_repeat, cell) in [false, true].into_iter().zip(cells).take(line.events) {
-            let tile = line.tile(sheet, Place::Event(is_repeat), cell).along(route.clone());
+            let tile = line
+                .tile(sheet, RequestTile::Event(is_repeat), cell)
+                .along(route.clone());
             sheet.record(if is_repeat {
                 tile.named(String::new()).looking(RecordLook::Again)
             } else {
@@ -111,21 +113,21 @@ fn effects(
     sheet: &mut Sheet,
     model: &Model,
     layout: &Layout,
-    (place, line): (usize, &Line),
+    (index, line): (usize, &Line),
     column: usize,
 ) -> Vec<Shape> {
     let group = model.groups[column];
-    let cells = [false, true].map(|is_repeat| layout.cell(layout.groups[column], place, is_repeat));
+    let cells = [false, true].map(|is_repeat| layout.cell(layout.groups[column], index, is_repeat));
     let tile = |sheet: &Sheet, is_repeat: bool, cell: Rect| {
-        let from = layout.cell(layout.topic, place, is_repeat && line.events > 1).centre();
-        line.tile(sheet, Place::Effect(column as u16, is_repeat), cell)
+        let from = layout.cell(layout.topic, index, is_repeat && line.events > 1).centre();
+        line.tile(sheet, RequestTile::Effect(column as u16, is_repeat), cell)
             .along(model.route(&[from]))
     };
     let times = line.request.processed_by(group.group);
     if times == 0 {
         let is_never = line.gap == Some(Gap::NoEvent);
         return is_never
-            .then(|| symbols::empty_places([cells[0]], Ink::Bad))
+            .then(|| symbols::empty_slots([cells[0]], Ink::Bad))
             .into_iter()
             .collect();
     }
@@ -148,7 +150,7 @@ fn effects(
 
 /// Draws a crossed-out slot for a missing row or event.
 pub(super) fn hole(cell: Rect) -> Vec<Shape> {
-    let mut shapes = vec![Ink::Paper.fill().record(cell), symbols::empty_places([cell], Ink::Bad)];
+    let mut shapes = vec![Ink::Paper.fill().record(cell), symbols::empty_slots([cell], Ink::Bad)];
     shapes.extend(cross_symbol(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
     shapes
 }

@@ -26,10 +26,10 @@ impl Captions {
     /// is relative to the row.
     pub(super) fn add_near(&mut self, ink: Ink, edges: (f64, f64), label: &Label, rows: &[f64]) {
         let shifts = || (0..24).map(|step: i32| f64::from((step + 1) / 2) * if step % 2 == 0 { 12.0 } else { -12.0 });
-        let places = rows
+        let positions = rows
             .iter()
             .flat_map(|y| shifts().map(move |dx| (label.at.x + dx, label.at.y + y)));
-        self.add(ink, edges, places.map(|(x, y)| label.clone().at(x, y)));
+        self.add(ink, edges, positions.map(|(x, y)| label.clone().at(x, y)));
     }
 
     /// Adds the first of `labels` that overlaps nothing once it is moved to lie between `left` and `right`. Adds none

@@ -59,12 +59,12 @@ fn runs_of_other_shapes_are_legible() {
 fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
     let mut playback = open_step("region-fails", 2, 14_290_000);
     let before = wide(&playback);
-    assert!(before.place_of("part tail").is_some() && !has_red(&before));
+    assert!(before.bounds_of("part tail").is_some() && !has_red(&before));
     go_to(&mut playback, 14_430_000);
     let after = wide(&playback);
     let tiles_in = |part| {
-        let place = after.place_of(part).unwrap();
-        after.tiles.iter().filter(|tile| place.contains(&tile.rect)).count() as u64
+        let bounds = after.bounds_of(part).unwrap();
+        after.tiles.iter().filter(|tile| bounds.contains(&tile.rect)).count() as u64
     };
     let missing = playback.run().world().mirrored_from(Region::East).unwrap().not_mirrored;
     assert!(missing > 0 && has_red(&after));
@@ -75,7 +75,7 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
 #[test]
 fn a_batch_is_between_the_regions_while_it_is_on_the_link() {
     let drawing = wide(&open_step("region-fails", 1, 12_270_000));
-    let [east, west] = ["part east", "part west"].map(|part| drawing.place_of(part).unwrap());
+    let [east, west] = ["part east", "part west"].map(|part| drawing.bounds_of(part).unwrap());
     let tiles = drawing.tiles.iter().map(|tile| tile.rect);
     assert!(
         tiles
@@ -91,7 +91,7 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
     for settings in ["", ";orders/transactional.id=shop"] {
         let playback = open(&format!("region-fails{settings}"), 21_000_000);
         let drawing = wide(&playback);
-        let [repeats, tail] = ["part repeats", "part tail"].map(|part| drawing.place_of(part).unwrap());
+        let [repeats, tail] = ["part repeats", "part tail"].map(|part| drawing.bounds_of(part).unwrap());
         assert!(
             (repeats.right() - tail.x).abs() < 3.0,
             "{settings}: they end where the copy ends"
@@ -102,7 +102,7 @@ fn the_repeats_are_as_long_as_their_share_of_the_log_even_if_the_offsets_differ(
         wide(&playback),
         playback.run().world().mirrored_from(Region::East).unwrap(),
     );
-    let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.place_of(part).unwrap());
+    let [repeats, log] = ["part repeats", "part orders"].map(|part| drawing.bounds_of(part).unwrap());
     let share = metrics.processed_twice as f64 / (metrics.written - metrics.not_mirrored) as f64;
     assert!((repeats.w / (repeats.right() - log.x) - share).abs() < 0.02);
 }
@@ -117,7 +117,7 @@ fn the_clients_move_over_and_back() {
     ] {
         go_to(&mut playback, at_s * 1_000_000);
         let drawing = wide(&playback);
-        let [band, card] = [region, group].map(|part| drawing.place_of(&format!("part {part}")).unwrap());
+        let [band, card] = [region, group].map(|part| drawing.bounds_of(&format!("part {part}")).unwrap());
         assert!(band.contains(&card), "at {at_s} s");
         assert_eq!(says(&drawing, &format!(" to {region}.")), at_s > 16, "at {at_s} s");
     }
@@ -129,7 +129,7 @@ fn the_group_is_left_of_the_producer_in_both_regions() {
     for (at_s, prefix) in [(13, ""), (18, "west "), (53, "")] {
         go_to(&mut playback, at_s * 1_000_000);
         let drawing = wide(&playback);
-        let x = |part| drawing.place_of(&format!("part {prefix}{part}")).unwrap().x;
+        let x = |part| drawing.bounds_of(&format!("part {prefix}{part}")).unwrap().x;
         assert!(x("billing") < x("producers of orders"), "at {at_s} s");
     }
 }
@@ -145,7 +145,7 @@ fn a_low_room_makes_the_picture_grow() {
 fn far_sites_are_far_apart_and_a_write_waits_for_the_round_trip() {
     let mut playback = open("stretched-cluster", 7_900_000);
     let measure = |drawing: &Drawing| {
-        let [one, other] = ["broker 1", "broker 2"].map(|broker| drawing.place_of(broker).unwrap().centre());
+        let [one, other] = ["broker 1", "broker 2"].map(|broker| drawing.bounds_of(broker).unwrap().centre());
         (one.distance(other), drawing.thing("part-waits").value.unwrap())
     };
     let (near, short_us) = measure(&wide(&playback));

@@ -19,7 +19,7 @@ pub struct Followed {
     /// The record's current state or final outcome: `on its way`.
     pub state: String,
     /// Each partition and offset at which the record was stored, the oldest first.
-    pub places: Vec<RecordPlace>,
+    pub locations: Vec<RecordLocation>,
     /// The record's current retry headers, as name and value.
     pub headers: Vec<(&'static str, String)>,
     /// The record's partition and offset in the dead-letter topic; `None` if it is not there or is being redriven.
@@ -28,7 +28,7 @@ pub struct Followed {
 
 /// A topic, partition and offset at which the followed record was stored.
 #[derive(Debug, Clone, PartialEq)]
-pub struct RecordPlace {
+pub struct RecordLocation {
     /// The name of the topic: `orders-retry-1`.
     pub topic: String,
     /// The partition and offset as text: `P1 @ 7`.
@@ -73,7 +73,7 @@ pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &Reco
     Some(Followed {
         tile: RecordMark::new(palette, subject, name.sequence),
         state: state(run, &steps),
-        places: places(run, &steps),
+        locations: locations(run, &steps),
         headers: headers.map_or_else(Vec::new, |headers| {
             table(headers, names.topic(headers.original_partition.topic))
         }),
@@ -111,22 +111,22 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
 }
 
 /// Groups the steps by partition and offset.
-fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
+fn locations(run: &Run, steps: &[JourneyStep]) -> Vec<RecordLocation> {
     let names = run.world().names();
-    let mut places: Vec<((PartitionId, Offset), RecordPlace)> = Vec::new();
+    let mut locations: Vec<((PartitionId, Offset), RecordLocation)> = Vec::new();
     for step in steps {
         let spot = (step.partition, step.offset);
-        let known = places.iter().position(|(known, _)| *known == spot);
+        let known = locations.iter().position(|(known, _)| *known == spot);
         let index = known.unwrap_or_else(|| {
-            let index = RecordPlace {
+            let index = RecordLocation {
                 topic: names.topic(step.partition.topic).to_owned(),
                 spot: format!("P{} @ {}", step.partition.index, step.offset),
                 lines: Vec::new(),
             };
-            places.push((spot, index));
-            places.len() - 1
+            locations.push((spot, index));
+            locations.len() - 1
         });
-        let lines = &mut places[index].1.lines;
+        let lines = &mut locations[index].1.lines;
         // The next consumer may see the record before its producer gets the acknowledgement.
         let at = if step.what == JourneyWhat::Stored {
             0
@@ -135,7 +135,7 @@ fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
         };
         lines.insert(at, line(step));
     }
-    places.into_iter().map(|(_, index)| index).collect()
+    locations.into_iter().map(|(_, index)| index).collect()
 }
 
 fn line(step: &JourneyStep) -> RecordEvent {

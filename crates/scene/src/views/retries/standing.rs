@@ -15,7 +15,7 @@ pub struct StandRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The partition and offset as text: `P1 @ 50`.
-    pub place: String,
+    pub location: String,
     /// A sentence that says what is blocked: one partition, or all partitions of the consumer.
     pub what: String,
     /// The virtual time of the record's first failure.
@@ -38,7 +38,7 @@ pub struct SkippedRow {
     /// The record's letter, colour and name.
     pub tile: RecordMark,
     /// The partition and offset as text: `P1 @ 50`.
-    pub place: String,
+    pub location: String,
     /// The virtual time at which the record was skipped.
     pub at_us: Micros,
 }
@@ -87,7 +87,7 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
         let next_us = stands.paused_until_us.or(in_place);
         Some(StandRow {
             tile: RecordMark::new(palette, stands.subject, stands.sequence),
-            place: format!("P{} @ {}", stands.partition.index, stands.offset),
+            location: format!("P{} @ {}", stands.partition.index, stands.offset),
             what,
             since_us: stands.since_us,
             stood: seconds_down(now.saturating_sub(stands.since_us)),
@@ -110,7 +110,7 @@ pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     let names = run.world().names();
     let row = |passed: &PassedOver| SkippedRow {
         tile: RecordMark::new(palette, passed.subject, passed.sequence),
-        place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
+        location: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,
     };
     run.projections().retries.skipped().rev().map(row).collect()

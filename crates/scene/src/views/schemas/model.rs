@@ -98,7 +98,7 @@ impl<'r> Model<'r> {
     pub(super) fn trial(&self) -> Option<(Schema, Schema)> {
         let new = self.writer.schema;
         let before = match self.versions.iter().position(|version| *version == new) {
-            Some(place) => &self.versions[..place],
+            Some(index) => &self.versions[..index],
             None if self.requests.is_refused => self.versions,
             None => return None,
         };
@@ -153,7 +153,7 @@ impl<'r> Reader<'r> {
             backlog += log.end().saturating_sub(from);
             let all = log.entries_from(from).flat_map(|entry| {
                 let later = entry.records().enumerate().filter(|(_, (offset, _))| *offset >= from);
-                later.map(|(place, (_, record))| (entry.batch.sent_us(place), record))
+                later.map(|(record_index, (_, record))| (entry.batch.sent_us(record_index), record))
             });
             waiting.extend(all.take(MAX_WAITING));
         }

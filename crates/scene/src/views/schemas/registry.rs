@@ -34,8 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shapes.extend(cross_symbol(zone(0.0, 0.55).centre(), 0.36 * height, Ink::Bad));
     } else {
         shapes.extend(trial(model, zone(0.04, 0.5), font));
-        let place = around(zone(0.55, 0.55).centre(), layout.gate.w, height + font);
-        shapes.extend(verdict(sheet, model, Rect { y: top, ..place }));
+        let gate_bounds = around(zone(0.55, 0.55).centre(), layout.gate.w, height + font);
+        shapes.extend(verdict(sheet, model, Rect { y: top, ..gate_bounds }));
     }
     shapes.extend(versions(model, zone(0.62, 0.98), font));
     sheet.layer("registry", shapes);
@@ -79,14 +79,14 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
 }
 
 /// Draws the registry's gate, with a tick once the service's schema is accepted, or a cross if it is rejected.
-fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
+fn verdict(sheet: &mut Sheet, model: &Model, bounds: Rect) -> Vec<Shape> {
     let is_refused = model.requests.is_refused;
-    let mut shapes = gate(sheet, 0, place, is_refused.then_some(Halt::Misfit));
-    let radius = 1.5 * place.w;
+    let mut shapes = gate(sheet, 0, bounds, is_refused.then_some(Halt::Misfit));
+    let radius = 1.5 * bounds.w;
     if is_refused {
-        shapes.extend(cross_symbol(place.centre(), radius, Ink::Bad));
+        shapes.extend(cross_symbol(bounds.centre(), radius, Ink::Bad));
     } else if model.versions.contains(&model.writer.schema) {
-        shapes.extend(tick_symbol(place.centre(), radius));
+        shapes.extend(tick_symbol(bounds.centre(), radius));
     }
     shapes
 }
@@ -169,7 +169,7 @@ pub(super) fn cache(tray: Rect, known: &[(u8, Schema)], is_needed: bool, font: f
         },
     );
     let piece =
-        |(place, schema): (u8, &Schema)| slots.piece(*schema, left + f64::from(place) * pitch + slots.body, Ink::Soft);
+        |(index, schema): (u8, &Schema)| slots.piece(*schema, left + f64::from(index) * pitch + slots.body, Ink::Soft);
     shapes.extend((0..).zip(&schemas).map(piece));
     shapes
 }

@@ -15,11 +15,11 @@ fn metric(playback: &Playback, name: &str) -> usize {
 
 /// The tiles in the topic's lane, and those below it, in the bin.
 fn tiles(picture: &Drawing) -> (usize, usize) {
-    let lane = picture.place_of("part orders").unwrap();
-    let places = || picture.tiles.iter().map(|tile| tile.rect);
+    let lane = picture.bounds_of("part orders").unwrap();
+    let tile_bounds = || picture.tiles.iter().map(|tile| tile.rect);
     (
-        places().filter(|place| lane.contains(place)).count(),
-        places().filter(|place| place.y > lane.bottom()).count(),
+        tile_bounds().filter(|bounds| lane.contains(bounds)).count(),
+        tile_bounds().filter(|bounds| bounds.y > lane.bottom()).count(),
     )
 }
 

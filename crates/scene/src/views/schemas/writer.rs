@@ -69,8 +69,8 @@ fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     let bounds = Rect::new(0.0, rect.y + 3.0, 0.9 * pitch, rect.h - 7.0);
     let slots = Slots::new(&[model.writer.schema], bounds);
     let route = origin(sheet, layout).map(|from| [from, Point::new(layout.gate.x - layout.slots.peg, from.y)]);
-    for (place, id) in (0..).zip(unsent) {
-        let edge = rect.x + taper + 2.0 + f64::from(place) * pitch + slots.body;
+    for (index, id) in (0..).zip(unsent) {
+        let edge = rect.x + taper + 2.0 + f64::from(index) * pitch + slots.body;
         let tile = slots.tile(sheet, (*id, 0), model.writer.schema, edge);
         sheet.record(tile.looking(RecordLook::Failed).along(route.into_iter().flatten()));
     }

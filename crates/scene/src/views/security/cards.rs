@@ -1,8 +1,8 @@
 //! The applications and the resources, each with its records.
 
 use super::gate::Gate;
+use super::layout::{Road, Row, SecurityLayout};
 use super::model::{Application, Work};
-use super::places::{Places, Road, Row};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
@@ -19,23 +19,23 @@ use partitura_lesson::Detail;
 /// The approximate maximum number of record tiles in the picture.
 const MAX_TILES: usize = 140;
 
-pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
-    for (number, (application, row)) in (0..).zip(applications.iter().zip(&places.rows)) {
-        let mut shapes = application_card(sheet, application, 3 * number + 1, row, places);
-        shapes.extend(exception(sheet, application, row, places));
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &SecurityLayout) {
+    for (number, (application, row)) in (0..).zip(applications.iter().zip(&layout.rows)) {
+        let mut shapes = application_card(sheet, application, 3 * number + 1, row, layout);
+        shapes.extend(exception(sheet, application, row, layout));
         sheet.layer(&application.name, shapes);
     }
-    for (index, &(acl, rect)) in places.resources.iter().enumerate() {
+    for (index, &(acl, rect)) in layout.resources.iter().enumerate() {
         // The applications that need a permission on this resource, each with that permission and its road.
         let mut users: Vec<(&Application, &Acl, &Road)> = Vec::new();
-        for (application, row) in applications.iter().zip(&places.rows) {
+        for (application, row) in applications.iter().zip(&layout.rows) {
             let own = application.permissions.iter().zip(&row.roads);
             let own = own.filter(|(_, road)| road.resource == index);
             users.extend(own.map(|((_, right), road)| (application, &right.acl, road)));
         }
         let shapes = match acl.resource_type {
-            ResourceType::Topic => topic(sheet, &acl.name, rect, &users, places),
-            _ => other_resource(sheet, acl, rect, &users, places),
+            ResourceType::Topic => topic(sheet, &acl.name, rect, &users, layout),
+            _ => other_resource(sheet, acl, rect, &users, layout),
         };
         sheet.layer(format!("resource-{index}"), shapes);
     }
@@ -72,7 +72,7 @@ fn stack(
     kinds: &[Records; 2],
     read: u64,
     bounds: Rect,
-    places: &Places,
+    layout: &SecurityLayout,
 ) {
     let Some(&subject) = topic.keys().first().filter(|_| bounds.h >= 8.0) else {
         return;
@@ -86,12 +86,12 @@ fn stack(
     // At a high rate, the tiles are a sample of the records.
     let each = u64::from(topic.rate().div_ceil(4)).next_power_of_two();
     let counts = kinds.each_ref().map(|kind| kind.count.div_ceil(each));
-    let stack = Stack::with_side(bounds, places.tile * 1.2);
+    let stack = Stack::with_side(bounds, layout.tile * 1.2);
     let most = stack
         .capacity()
-        .min((MAX_TILES / (places.rows.len() + places.resources.len())) as u64);
+        .min((MAX_TILES / (layout.rows.len() + layout.resources.len())) as u64);
     let upper = counts[1].min(most - counts[0].min(most / 4));
-    let (shown, mut place) = ([counts[0].min(most - upper), upper], 0);
+    let (shown, mut slot) = ([counts[0].min(most - upper), upper], 0);
     for (kind, records) in kinds.iter().enumerate() {
         for number in counts[kind] - shown[kind]..counts[kind] {
             let id = tile_id((subject, number as u32), instance + kind as u16);
@@ -100,9 +100,9 @@ fn stack(
             } else {
                 records.look
             };
-            let tile = Tile::new(id, mark.clone(), stack.place(place)).looking(look);
+            let tile = Tile::new(id, mark.clone(), stack.slot(slot)).looking(look);
             sheet.record(tile.along(records.route.iter().copied()));
-            place += 1;
+            slot += 1;
         }
     }
 }
@@ -114,9 +114,9 @@ fn application_card(
     application: &Application,
     instance: u16,
     row: &Row,
-    places: &Places,
+    layout: &SecurityLayout,
 ) -> Vec<Shape> {
-    let (rect, font) = (row.card, places.font);
+    let (rect, font) = (row.card, layout.font);
     let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
     let (name, mut bounds) = named(rect, [&application.user; 2], font * 1.7, font);
     let centre = Point::new(rect.x + 4.0 + font * 0.8, rect.y + font * 1.1);
@@ -136,7 +136,7 @@ fn application_card(
                 .filter_map(|node| Some(topic.producer(node.number())?.waiting()))
                 .sum();
             let mut bounce = vec![road.start];
-            bounce.extend(application.closed.map(|gate| places.stop(gate, road)));
+            bounce.extend(application.closed.map(|gate| layout.stop(gate, road)));
             bounce.push(road.start);
             let failed = topic.writes().failed;
             let kinds = [
@@ -189,7 +189,7 @@ fn application_card(
         }
     }
     if let Some(topic) = topic {
-        stack(sheet, topic, instance, &kinds, 0, bounds, places);
+        stack(sheet, topic, instance, &kinds, 0, bounds, layout);
     }
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
@@ -199,14 +199,14 @@ fn application_card(
 }
 
 /// Draws the application's latest exception above its card. A click shows the cause.
-fn exception(sheet: &mut Sheet, application: &Application, row: &Row, places: &Places) -> Vec<Shape> {
+fn exception(sheet: &mut Sheet, application: &Application, row: &Row, layout: &SecurityLayout) -> Vec<Shape> {
     let Some((event, text)) = application.exception else {
         return Vec::new();
     };
     let (left, size) = (row.card.x + 6.0, sheet.font);
     let y = row.card.y - size * 0.7 - 4.0;
     let name = text_at(left, y, size, text.split(':').next().unwrap_or(text)).strong();
-    let width = places.resources[0].1.x - left - 10.0;
+    let width = layout.resources[0].1.x - left - 10.0;
     let label = name
         .clone()
         .text(text)
@@ -227,9 +227,9 @@ fn topic(
     name: &str,
     rect: Rect,
     users: &[(&Application, &Acl, &Road)],
-    places: &Places,
+    layout: &SecurityLayout,
 ) -> Vec<Shape> {
-    let (label, bounds) = named(rect, [&format!("topic {name}"), name], 0.0, places.font);
+    let (label, bounds) = named(rect, [&format!("topic {name}"), name], 0.0, layout.font);
     let world = sheet.world.world();
     if let Some(topic) = world.setup().find_topic(name).map(|topic| world.on_topic(topic)) {
         let (mut route, mut read) = (Vec::new(), 0);
@@ -249,7 +249,7 @@ fn topic(
             look: RecordLook::Plain,
             route,
         });
-        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, bounds, places);
+        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, bounds, layout);
         let description = format!("The topic {name} has got {}.", counted(stored, "record"));
         sheet.part(name, rect, description, Click::to(Destination::flow(topic)));
     }
@@ -263,11 +263,11 @@ fn other_resource(
     acl: &Acl,
     rect: Rect,
     users: &[(&Application, &Acl, &Road)],
-    places: &Places,
+    layout: &SecurityLayout,
 ) -> Vec<Shape> {
     let name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
     let long = format!("{} {name}", acl.resource_type.option());
-    let (label, bounds) = named(rect, [&long, &name], 0.0, places.font);
+    let (label, bounds) = named(rect, [&long, &name], 0.0, layout.font);
     let mut shapes = card(rect, false, None);
     shapes.push(label);
     let group = sheet

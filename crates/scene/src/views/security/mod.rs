@@ -3,16 +3,16 @@
 
 mod cards;
 mod gate;
+mod layout;
 mod model;
-mod places;
 mod roads;
 #[cfg(test)]
 mod tests;
 mod walls;
 
 use crate::drawing::Sheet;
+use layout::SecurityLayout;
 use model::Application;
-use places::Places;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     if !sheet.world.setup().broker.is_secured {
@@ -22,8 +22,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     if applications.is_empty() {
         return sheet.nothing_to_show("The run has no clients.");
     }
-    let places = Places::new(sheet, &applications);
-    roads::draw(sheet, &applications, &places);
-    walls::draw(sheet, &applications, &places);
-    cards::draw(sheet, &applications, &places);
+    let layout = SecurityLayout::new(sheet, &applications);
+    roads::draw(sheet, &applications, &layout);
+    walls::draw(sheet, &applications, &layout);
+    cards::draw(sheet, &applications, &layout);
 }

@@ -132,8 +132,8 @@ impl<'w> Application<'w> {
     ) -> Option<Self> {
         let (world, refusals) = (sheet.world.world(), &sheet.run.projections().watch.refusals);
         let mut permissions: Vec<(u16, PermissionStatus)> = Vec::new();
-        for (place, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
-            permissions.push((place, PermissionStatus::new(acl.clone(), world)));
+        for (index, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
+            permissions.push((index, PermissionStatus::new(acl.clone(), world)));
         }
         let shut_out = refusals.shut_out(sheet.now).find(|client| nodes.contains(client));
         let proof = |node: NodeId| match node {

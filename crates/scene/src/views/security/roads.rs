@@ -1,16 +1,16 @@
 //! Draws the lines from the applications to their resources. A line is highlighted as far as its application gets.
 
 use super::gate::Gate;
+use super::layout::SecurityLayout;
 use super::model::Application;
-use super::places::Places;
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, PathData, Point};
 use partitura_engine::wire::{AclOperation, ResourceType};
 
-pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &SecurityLayout) {
     let (mut idle, mut live, mut stopped) = (PathData::default(), PathData::default(), PathData::default());
     let (mut arrows, mut barred) = (PathData::default(), PathData::default());
-    for (application, row) in applications.iter().zip(&places.rows) {
+    for (application, row) in applications.iter().zip(&layout.rows) {
         for ((_, right), road) in application.permissions.iter().zip(&row.roads) {
             let courses = road.courses();
             let passes = application.is_at_work && right.is_held && right.acl.operation != AclOperation::Describe;
@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
             match application.closed {
                 Some(Gate::Acl) if right.is_held => {}
                 Some(Gate::Acl) => courses[..3].iter().for_each(|course| course.add_to(&mut stopped)),
-                Some(gate) => Course::Arc(road.start, places.stop(gate, road), 0.0).add_to(&mut stopped),
+                Some(gate) => Course::Arc(road.start, layout.stop(gate, road), 0.0).add_to(&mut stopped),
                 None => {}
             }
             if passes && right.acl.resource_type == ResourceType::Topic {
@@ -33,11 +33,11 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                     _ => (road.end, -1.0),
                 };
                 let tip = Point::new(tip.x + 2.0 * back, tip.y);
-                arrows.add_arrow(Point::new(tip.x + back, tip.y), tip, places.tile * 0.6);
+                arrows.add_arrow(Point::new(tip.x + back, tip.y), tip, layout.tile * 0.6);
             }
         }
     }
-    let width = places.tile * 0.55;
+    let width = layout.tile * 0.55;
     let paths = [
         (Ink::Edge.stroke(1.2).dashed(), idle),
         (Ink::Bad.stroke(1.8).dashed(), barred),

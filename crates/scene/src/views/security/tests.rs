@@ -18,7 +18,7 @@ const SECURED: &str =
     "empty-cluster;security.protocol=SASL_SSL;rate=4;topic=orders;sasl.username=shop;group.id=billing";
 
 fn stored(drawing: &Drawing, topic: &str) -> usize {
-    let lane = drawing.place_of(&format!("part {topic}")).unwrap();
+    let lane = drawing.bounds_of(&format!("part {topic}")).unwrap();
     drawing.tiles.iter().filter(|tile| lane.contains(&tile.rect)).count()
 }
 

@@ -2,8 +2,8 @@
 //! wall.
 
 use super::gate::Gate;
+use super::layout::{Road, SecurityLayout};
 use super::model::Application;
-use super::places::{Places, Road};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{Badge, cross_symbol, no_entry_symbol, tick_symbol};
@@ -12,26 +12,26 @@ use partitura_format::capitalised;
 use partitura_run::why::PermissionStatus;
 use tiny_sort::stable::sort_by_key;
 
-pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], layout: &SecurityLayout) {
     let mut notes = Vec::new();
-    for &(gate, wall) in &places.walls {
+    for &(gate, wall) in &layout.walls {
         let (x, mut shapes) = (wall.centre().x, Vec::new());
         // For each door: its y, whether it is open, and whether it refuses a client.
         let mut doors: Vec<(f64, bool, bool)> = Vec::new();
-        for (application, row) in applications.iter().zip(&places.rows) {
+        for (application, row) in applications.iter().zip(&layout.rows) {
             let refuses = application.closed == Some(gate);
             if gate != Gate::Acl {
                 doors.push((row.card.centre().y, application.passes(gate), refuses));
                 if refuses {
                     let badge = Badge::new(application.note, Ink::Bad);
-                    let y = row.card.centre().y + places.tile * 0.9 + Badge::HEIGHT * 0.7;
+                    let y = row.card.centre().y + layout.tile * 0.9 + Badge::HEIGHT * 0.7;
                     notes.extend(badge.shapes(Point::new((x - badge.width() / 2.0).max(row.card.right() + 6.0), y)));
                 }
                 continue;
             }
             for ((index, right), road) in application.permissions.iter().zip(&row.roads) {
                 doors.push((road.door.y, right.is_held, refuses && !right.is_held));
-                shapes.extend(ticket(right, refuses, road, places.font));
+                shapes.extend(ticket(right, refuses, road, layout.font));
                 let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
                 let (id, description) = (
                     format!("right-{index}-{}", application.name),
@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         sort_by_key(&mut doors, |door| door.0 as usize);
         let (mut stones, mut top) = (PathData::default(), wall.y);
         for (index, (y, is_open, refuses)) in doors.into_iter().enumerate() {
-            let rect = around(Point::new(x, y), wall.w + 4.0, places.tile * 1.8);
+            let rect = around(Point::new(x, y), wall.w + 4.0, layout.tile * 1.8);
             stones.add_box(Rect::new(wall.x, top, wall.w, (rect.y - top).max(0.0)), 2.0);
             top = rect.bottom();
             let shut = sheet.ease(index, gate.names()[0], if is_open { 20.0 } else { 100.0 }) / 100.0;
@@ -59,7 +59,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                 .middle()
         };
         let [long, short] = gate.names().map(name);
-        shapes.extend(gate.symbol(Point::new(x, 3.0 + places.symbol / 2.0), places.symbol, Ink::Text));
+        shapes.extend(gate.symbol(Point::new(x, 3.0 + layout.symbol / 2.0), layout.symbol, Ink::Text));
         shapes.push(Ink::Text.text(long.or(short, sheet.size.0 * 0.155)));
         sheet.layer(format!("wall-{}", gate as u8), shapes);
     }

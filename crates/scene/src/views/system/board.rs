@@ -36,43 +36,43 @@ impl<'w> Graph<'w> {
             }
         }
         for Connection { from, to } in board.connections.iter().filter(|one| !board.is_in_run(&one.from)) {
-            if let Some((from, to)) = self.place_of(from).zip(self.place_of(to)) {
+            if let Some((from, to)) = self.index_of(from).zip(self.index_of(to)) {
                 self.connect(from, to);
             }
         }
         self.line_up();
     }
 
-    fn place_of(&self, id: &PartId) -> Option<usize> {
+    fn index_of(&self, id: &PartId) -> Option<usize> {
         self.part_ids.iter().position(|own| own.as_ref() == Some(id))
     }
 
     /// Moves the parts that have no input yet to the right end of the map, where they are likely to be connected.
     /// Databases come last.
     fn line_up(&mut self) {
-        let is_fed = |place: &usize| self.edges.iter().any(|(_, to)| to == place);
-        let is_waiting = |place: &usize| match &self.part_ids[*place] {
-            Some(id) => !id.is_source() && !is_fed(place),
+        let is_fed = |index: &usize| self.edges.iter().any(|(_, to)| to == index);
+        let is_waiting = |index: &usize| match &self.part_ids[*index] {
+            Some(id) => !id.is_source() && !is_fed(index),
             None => false,
         };
         let (mut waiting, others): (Vec<usize>, Vec<usize>) = (0..self.nodes.len()).partition(is_waiting);
-        let is_database = |place: &usize| {
-            self.part_ids[*place]
+        let is_database = |index: &usize| {
+            self.part_ids[*index]
                 .as_ref()
                 .is_some_and(|id| id.kind == PartKind::Database)
         };
         sort_by_key(&mut waiting, is_database);
-        let Some(source) = others.into_iter().find(|place| !is_fed(place)) else {
+        let Some(source) = others.into_iter().find(|index| !is_fed(index)) else {
             return;
         };
         let mut last = self.end_of(source);
-        for place in waiting {
+        for index in waiting {
             // A part that already feeds the rest of the graph needs no extra position.
-            let end = self.end_of(place);
+            let end = self.end_of(index);
             let is_joined = self.edges.iter().filter(|(_, to)| *to == end).count() > 1 || end == last;
             if !is_joined {
-                self.neighbours.push((last, place));
-                last = if is_database(&place) { last } else { end };
+                self.neighbours.push((last, index));
+                last = if is_database(&index) { last } else { end };
             }
         }
     }
@@ -102,10 +102,10 @@ fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
     }
 }
 
-pub(super) fn note_places(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) {
+pub(super) fn record_part_bounds(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) {
     for (id, rect) in graph.part_ids.iter().zip(&layout.nodes) {
         if let Some(id) = id {
-            sheet.board_place(id.clone(), *rect);
+            sheet.board_bounds(id.clone(), *rect);
         }
     }
 }

@@ -205,7 +205,7 @@ impl<'c, 'w> Card<'c, 'w> {
         let pitch = bounds.h / count.max(1) as f64;
         let gap = if count > 1 { (0.16 * pitch).min(10.0) } else { 0.0 };
         let height = (bounds.h + gap) / count.max(1) as f64 - gap;
-        (0..count).map(move |place| Rect::new(bounds.x, bounds.y + place as f64 * (height + gap), bounds.w, height))
+        (0..count).map(move |slot| Rect::new(bounds.x, bounds.y + slot as f64 * (height + gap), bounds.w, height))
     }
 
     /// The width and the height of a tile in a row.
@@ -229,11 +229,11 @@ impl<'c, 'w> Card<'c, 'w> {
     pub(super) fn strip(&mut self, strip: Rect, records: impl Iterator<Item = RecordId>) {
         let (width, named) = ((0.8 * strip.h).round(), self.sheet.named.clone());
         // The first slot is reserved for the named records.
-        let places = u8::from(!named.is_empty())..((strip.w + 2.0) / (width + 2.0)) as u8;
-        for (place, record) in places.zip(records.filter(|record| named.iter().all(|(id, _)| id != record))) {
+        let slots = u8::from(!named.is_empty())..((strip.w + 2.0) / (width + 2.0)) as u8;
+        for (slot, record) in slots.zip(records.filter(|record| named.iter().all(|(id, _)| id != record))) {
             self.tile(
                 record,
-                Rect::new(strip.x + f64::from(place) * (width + 2.0), strip.y, width, strip.h),
+                Rect::new(strip.x + f64::from(slot) * (width + 2.0), strip.y, width, strip.h),
             );
         }
     }

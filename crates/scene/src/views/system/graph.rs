@@ -185,25 +185,25 @@ impl<'w> Graph<'w> {
             if region == Region::West && !regions.concerns(name) || is_spare && is_empty() {
                 continue;
             }
-            let place = self.add_topic(topic, region);
+            let index = self.add_topic(topic, region);
             for group in topic.groups().filter(|group| is_used(*group)) {
                 let reader = self.add_group(group, region);
-                self.connect(place, reader);
+                self.connect(index, reader);
             }
             for (number, group) in (0..).zip(topic.share_groups()) {
                 let name = group.id.clone();
-                self.feed(place, &name, Part::ShareGroup(number, group), topic);
+                self.feed(index, &name, Part::ShareGroup(number, group), topic);
             }
         }
         for topic in world.topics().filter(|topic| topic.framework().is_some()) {
-            let place = self.topic_node(topic, region);
+            let index = self.topic_node(topic, region);
             for group in topic.groups().filter(|group| is_used(*group)) {
                 let reader = self.add_group(group, region);
                 // A stream application reads back what it has written. One edge is enough for that.
                 if topic.framework() == Some(group.group().name()) {
-                    self.connect(reader, place);
+                    self.connect(reader, index);
                 } else {
-                    self.connect(place, reader);
+                    self.connect(index, reader);
                 }
             }
         }
@@ -221,14 +221,14 @@ impl<'w> Graph<'w> {
     /// topic's node.
     fn add_topic(&mut self, topic: Focus<'w>, region: Region) -> usize {
         let (name, setup) = (&topic.topic().name, topic.setup());
-        let place = self.node(name, Part::Topic, topic, region);
+        let index = self.node(name, Part::Topic, topic, region);
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
         let is_derived = is_served || is_output || setup.systems.regions.is_remote_topic(name);
         let has_own = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
         if topic.topic().producers > 0 && has_own || topic.real_producers_for(None).next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
-            self.connect(producers, place);
+            self.connect(producers, index);
         }
         if is_served {
             let service = self.node(System::Service.name(), Part::System(System::Service), topic, region);
@@ -238,35 +238,35 @@ impl<'w> Graph<'w> {
             };
             system(service, System::Registry);
             let connect = system(service, System::Database).and_then(|database| system(database, System::Connect));
-            self.connect(connect.unwrap_or(service), place);
+            self.connect(connect.unwrap_or(service), index);
         }
-        place
+        index
     }
 
     /// Adds a group and everything that its application writes to. Returns the index of the group's node.
     pub(super) fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
         let (name, application) = (group.group().name(), &group.group().application);
-        let place = self.node(name, Part::Group, group, region);
+        let index = self.node(name, Part::Group, group, region);
         let written = application.written_topics();
         for output in written.filter_map(|name| group.setup().find_topic(name)) {
             let output = group.world().on_topic(output);
-            self.feed(place, &output.topic().name, Part::Topic, output);
+            self.feed(index, &output.topic().name, Part::Topic, output);
         }
         for output in real_outputs(group) {
             let output = self.topic_node(output, region);
-            self.connect(place, output);
+            self.connect(index, output);
         }
         if has_sink(group) {
-            self.feed(place, &format!("sink of {name}"), Part::Sink, group);
+            self.feed(index, &format!("sink of {name}"), Part::Sink, group);
         }
-        let mut last = place;
+        let mut last = index;
         if application.tiers() > 0 {
-            last = self.feed(place, &format!("retries of {name}"), Part::Retries, group);
+            last = self.feed(index, &format!("retries of {name}"), Part::Retries, group);
         }
         if application.has_dead_letters() {
             self.feed(last, &group.topic_for(Role::DeadLetter), Part::DeadLetters, group);
         }
-        place
+        index
     }
 
     /// Adds each MirrorMaker between its source topic and its remote topic, in the region that it writes to.

@@ -75,7 +75,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
         .iter()
         .filter(|(_, to)| !matches!(graph.nodes[*to].part, Part::Retries | Part::DeadLetters));
     sheet.drawing.main_path = main.map(|&(from, to)| (id(from), id(to))).collect();
-    board::note_places(sheet, &graph, &layout);
+    board::record_part_bounds(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
 }

@@ -274,14 +274,14 @@ fn parts_that_are_not_connected_wait_at_the_right_and_each_part_has_its_place() 
         let map = drawing(&playback, ViewId::System, size);
         assert_eq!(map.faults(), [""; 0], "{size:?}");
         let x_of = |name: &str| {
-            map.board_places
+            map.board_bounds
                 .iter()
                 .find(|(id, _)| id.name == name)
                 .map(|(_, rect)| rect.x)
         };
         let places = ["web-servers", "clicks", "counter", "totals", "writer", "billing"].map(x_of);
         assert!(places[0].is_some() && places.is_sorted_by(|a, b| a < b), "{places:?}");
-        assert_eq!(map.board_places.len(), board.parts.len());
+        assert_eq!(map.board_bounds.len(), board.parts.len());
     }
 }
 

@@ -169,9 +169,9 @@ impl Walk<'_, '_> {
             .filter(|next| !path.contains(next))
             .collect();
         let mut ways = 0;
-        for (place, next) in (0_u16..).zip(next) {
+        for (index, next) in (0_u16..).zip(next) {
             // Each branch has its own tile. The first branch keeps the tile that arrived here.
-            let branch = if is_topic { place } else { ways };
+            let branch = if is_topic { index } else { ways };
             let instance = if branch == 0 {
                 instance
             } else {

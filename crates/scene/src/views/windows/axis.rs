@@ -75,7 +75,7 @@ impl Axis {
         let mut line = PathData::lines(&[(self.left, y), (self.right, y)]);
         line.add_arrow(Point::new(self.left, y), Point::new(self.right, y), 6.0);
         let (mut borders, mut shapes) = (PathData::default(), Vec::new());
-        for start in (0..=WINDOWS).map(|place| model.from + place * model.size_us) {
+        for start in (0..=WINDOWS).map(|index| model.from + index * model.size_us) {
             let x = self.x(start);
             line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
             borders.add_lines(&[(x, y), (x, floor)]);

@@ -60,7 +60,7 @@ impl Bucket {
 
     /// Returns the centre of the record at index `number`. If the bucket shows a fill level, the point is on that
     /// level.
-    pub(super) fn place(&self, number: u64) -> Point {
+    pub(super) fn record_centre(&self, number: u64) -> Point {
         let (middle, floor) = (self.rect.centre().x, self.rect.bottom() - WALL);
         let mut rest = number;
         for (layer, columns) in self.columns().enumerate().filter(|_| self.has_tiles()) {
@@ -73,11 +73,12 @@ impl Bucket {
         Point::new(middle, floor - self.level(number) - self.cell / 2.0)
     }
 
-    /// Returns the point nearest to `place` at which a square of size `side` fits between the walls and below the lid.
-    pub(super) fn holding(&self, place: Point, side: f64) -> Point {
+    /// Returns the point nearest to `position` at which a square of size `side` fits between the walls and below the
+    /// lid.
+    pub(super) fn holding(&self, position: Point, side: f64) -> Point {
         let bounds = self.rect.inset(side / 2.0 + WALL + 2.0);
-        let x = place.x.min(bounds.right() - self.lean).max(bounds.x + self.lean);
-        Point::new(x, place.y.max(bounds.y).min(bounds.bottom()))
+        let x = position.x.min(bounds.right() - self.lean).max(bounds.x + self.lean);
+        Point::new(x, position.y.max(bounds.y).min(bounds.bottom()))
     }
 
     fn level(&self, count: u64) -> f64 {

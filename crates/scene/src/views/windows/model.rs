@@ -170,7 +170,7 @@ impl Row {
             stream_time: store.and_then(stream_time),
             late: app.stream().late,
             expected: u64::from(app.rate()) * config.window_us / 1_000_000 / u64::from(partitions),
-            windows: (0..WINDOWS).map(|place| window(from + place * size_us)).collect(),
+            windows: (0..WINDOWS).map(|index| window(from + index * size_us)).collect(),
         }
     }
 }
@@ -192,10 +192,10 @@ fn last_of_each<'a>(all: impl DoubleEndedIterator<Item = &'a Arrival>, most: usi
 fn arrival(topic: Focus, record: &StreamRecord) -> Option<Arrival> {
     let log = topic.leader_of(record.partition.index)?.log();
     let entry = log.entries_from(record.offset).next()?;
-    let (place, stored) = entry.record_at(record.offset)?;
+    let (index, stored) = entry.record_at(record.offset)?;
     ((stored.subject, stored.sequence) == record.id).then(|| Arrival {
         id: record.id,
-        timestamp: entry.batch.timestamp_at(place),
+        timestamp: entry.batch.timestamp_at(index),
         at_us: record.at_us,
     })
 }

@@ -103,9 +103,12 @@ impl Delivery<'_> {
         let has_tiles = self.bucket.has_tiles() && window.counted.len() as u64 == window.count;
         let (mut resting, mut shapes, mut travellers) = (Vec::new(), Vec::new(), Vec::new());
         for (number, record, progress) in self.counted(sheet) {
-            let place = self.bucket.place(number);
+            let position = self.bucket.record_centre(number);
             if is_of_story(sheet, record) {
-                let (way, side) = (self.way(record, self.bucket.holding(place, self.large())), self.large());
+                let (way, side) = (
+                    self.way(record, self.bucket.holding(position, self.large())),
+                    self.large(),
+                );
                 let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
                 shapes.push(ink.stroke(3.0).path(trail(&way, progress)));
                 if progress == 1.0 {
@@ -118,11 +121,11 @@ impl Delivery<'_> {
                 );
                 travellers.push(tile.reading(sheet.shown.palette.text(record.id.0)).along([way[0]]));
             } else if progress < 1.0 {
-                let way = self.way(record, place);
+                let way = self.way(record, position);
                 let rect = around(point_along(&way, progress), side, side);
                 travellers.push(self.quiet_tile(sheet, record, rect).along([way[0]]));
             } else if has_tiles {
-                resting.push(self.quiet_tile(sheet, record, around(place, side, side)));
+                resting.push(self.quiet_tile(sheet, record, around(position, side, side)));
             }
         }
         let mut content = draw_tiles(resting.iter());
@@ -152,19 +155,19 @@ impl Delivery<'_> {
         let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(max_tiles)..];
         let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(IntendedSymptom::Dropped));
         for (number, record) in dropped.iter().enumerate() {
-            let place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
-            let (way, progress) = (self.way_past(record, place), self.progress(sheet, record, true));
+            let position = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
+            let (way, progress) = (self.way_past(record, position), self.progress(sheet, record, true));
             let at = point_along(&way, progress);
             let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
             let is_last = number + 1 == dropped.len();
             let has_trail = is_of_story(sheet, record) || is_recent && is_last;
             shapes.extend(has_trail.then(|| fault.stroke(3.0).path(trail(&way, progress))));
             if progress == 1.0 {
-                shapes.push(fault.fill().rect(around(place, side + 9.0, side + 9.0), 0.3 * side));
+                shapes.push(fault.fill().rect(around(position, side + 9.0, side + 9.0), 0.3 * side));
             }
             if progress == 1.0 && is_last {
                 // With a trail, the cross is where the record has hit the lid.
-                let above = Point::new(x, (place.y - 1.25 * side).max(rect.y));
+                let above = Point::new(x, (position.y - 1.25 * side).max(rect.y));
                 let centre = if has_trail { self.mouth(record) } else { above };
                 shapes.extend(cross_symbol(centre, 0.45 * side, fault));
             }
@@ -174,7 +177,7 @@ impl Delivery<'_> {
             sheet.record(tile.quiet_if(false).reading(&name.subject).along([way[0]]));
             let time = self.axis.time_text(record.timestamp);
             let description = format!("{} from {time} was dropped: its window was closed.", name.label());
-            let own = around(place, side, side);
+            let own = around(position, side, side);
             sheet.thing(
                 format!("{id}-dropped-{number}"),
                 own,

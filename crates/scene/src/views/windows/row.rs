@@ -112,7 +112,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
             closes.min(sheet.size.0 - 4.0) - end,
             levels.bar,
         );
-        sheet.part_place(&row.group, grace.inset(-1.0));
+        sheet.part_bounds(&row.group, grace.inset(-1.0));
     }
     delivery.draw(sheet, &id);
 }

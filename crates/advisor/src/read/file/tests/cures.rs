@@ -58,7 +58,7 @@ fn a_cure_has_the_form_of_its_file() {
         "spec:\n  kafka:\n    config:\n      num.partitions: \"2\""
     );
     let clients = fixture("harbour/application.yml").cluster.clients;
-    let [producer, consumer] = [0, 1].map(|place| &clients.iter().nth(place).unwrap().settings);
+    let [producer, consumer] = [0, 1].map(|index| &clients.iter().nth(index).unwrap().settings);
     assert_eq!(
         cure(producer, "acks", "all"),
         "spring:\n  kafka:\n    producer:\n      acks: \"all\""

@@ -4,7 +4,7 @@ use crate::base::{Micros, Offset, ShortMap};
 use std::collections::VecDeque;
 
 /// The number of slots for the offset syncs of one partition (`OffsetSyncStore.SYNCS_PER_PARTITION`).
-const PLACES: usize = 64;
+const SYNCS_PER_PARTITION: usize = 64;
 /// The maximum number of offset syncs that a task has in flight (`OffsetSyncWriter.MAX_OUTSTANDING_OFFSET_SYNCS`).
 const MAX_IN_FLIGHT: u8 = 10;
 
@@ -86,31 +86,31 @@ impl OffsetSyncWriter {
 #[derive(Debug, Clone, Default)]
 pub struct OffsetSyncStore {
     /// The slots for the offset syncs, newest first. Empty before the first sync.
-    places: Vec<Pair>,
+    syncs: Vec<Pair>,
 }
 
 impl OffsetSyncStore {
     /// Adds an offset sync: the offsets of one record in the source and in the remote topic. If the source offset has
     /// moved back, all older syncs are discarded.
     pub fn add(&mut self, source: Offset, remote: Offset) {
-        if self.places.first().is_none_or(|newest| source < newest.0) {
-            self.places = vec![(source, remote); PLACES];
+        if self.syncs.first().is_none_or(|newest| source < newest.0) {
+            self.syncs = vec![(source, remote); SYNCS_PER_PARTITION];
             return;
         }
-        let mut displaced = vec![std::mem::replace(&mut self.places[0], (source, remote))];
-        for index in 1..PLACES {
-            let (newer, reach) = (self.places[index - 1], 1 << (index - 1));
-            if newer.0 - self.places[index].0 <= reach {
+        let mut displaced = vec![std::mem::replace(&mut self.syncs[0], (source, remote))];
+        for index in 1..SYNCS_PER_PARTITION {
+            let (newer, reach) = (self.syncs[index - 1], 1 << (index - 1));
+            if newer.0 - self.syncs[index].0 <= reach {
                 break;
             }
             // A displaced sync moves to this slot if it is within reach, and keeps some distance from both neighbours.
-            let older = self.places.get(index + 1);
+            let older = self.syncs.get(index + 1);
             let fits = |pair: &&Pair| {
                 ((reach / 4).max(1)..=reach).contains(&newer.0.saturating_sub(pair.0))
                     && older.is_none_or(|older| pair.0 - older.0 >= (reach / 2).max(1))
             };
             let moved = displaced.iter().find(fits).copied().unwrap_or(newer);
-            displaced.push(std::mem::replace(&mut self.places[index], moved));
+            displaced.push(std::mem::replace(&mut self.syncs[index], moved));
         }
     }
 
@@ -121,14 +121,14 @@ impl OffsetSyncStore {
     /// (`translateDownstream`).
     #[must_use]
     pub fn translate(&self, committed: Offset) -> Option<Offset> {
-        let (source, remote) = self.places.iter().find(|(source, _)| *source <= committed)?;
+        let (source, remote) = self.syncs.iter().find(|(source, _)| *source <= committed)?;
         Some(remote + u64::from(*source < committed))
     }
 
     /// Returns the source offsets of the distinct offset syncs in the store, in ascending order.
     #[must_use]
     pub fn kept(&self) -> Vec<Offset> {
-        let mut kept: Vec<Offset> = self.places.iter().rev().map(|(source, _)| *source).collect();
+        let mut kept: Vec<Offset> = self.syncs.iter().rev().map(|(source, _)| *source).collect();
         kept.dedup();
         kept
     }

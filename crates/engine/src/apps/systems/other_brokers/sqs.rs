@@ -128,8 +128,8 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
     fn disconnect(&mut self, _: usize, _: Micros) {}
 
     fn receive(&mut self, _: usize, now: Micros) -> Option<Delivery<T>> {
-        let place = self.choose()?;
-        let mut message = self.ready.remove(place)?;
+        let chosen = self.choose()?;
+        let mut message = self.ready.remove(chosen)?;
         self.last_tag += 1;
         let delivery = Delivery {
             body: message.body,

@@ -36,7 +36,7 @@ impl Broker {
             operation
         };
         let mut refused: Vec<RefusedPartition> = Vec::new();
-        for (place, &partition) in partitions.iter().enumerate() {
+        for (index, &partition) in partitions.iter().enumerate() {
             let of_same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
             let error = of_request.or(of_same_topic.map(|before| before.error)).or_else(|| {
                 // An unknown topic is left to the request handler to report.
@@ -45,7 +45,7 @@ impl Broker {
                 (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(permission, ctx))
             });
             refused.extend(error.map(|error| RefusedPartition {
-                place,
+                index,
                 partition,
                 error,
             }));

@@ -102,8 +102,8 @@ impl ConsumerGroup {
     pub(in crate::server::coordinator) fn subscribed(&self) -> Vec<TopicId> {
         let mut topics: Vec<TopicId> = Vec::new();
         for topic in self.members.values().flat_map(|member| member.subscription.iter()) {
-            if let Err(place) = topics.binary_search(topic) {
-                topics.insert(place, *topic);
+            if let Err(index) = topics.binary_search(topic) {
+                topics.insert(index, *topic);
             }
         }
         topics

@@ -166,8 +166,8 @@ impl Replay {
     /// buckets. The range assignor sorts them itself.
     fn id_of(&self, name: &str) -> MemberId {
         let hash = java_hash(name) as u32;
-        let place = if self.is_uniform { (hash ^ hash >> 16) & 15 } else { 0 };
-        format!("{place:02}{name}").into()
+        let bucket = if self.is_uniform { (hash ^ hash >> 16) & 15 } else { 0 };
+        format!("{bucket:02}{name}").into()
     }
 
     fn topic(&self, name: &str) -> TopicId {

@@ -38,8 +38,8 @@ impl World {
                 topic
             }
             None if self.has_capacity_to_draw(name, partitions) && !self.is_of_scenario(name) => {
-                let place = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
-                match place.or_else(|| self.take_over_framework_topic(name)) {
+                let slot = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
+                match slot.or_else(|| self.take_over_framework_topic(name)) {
                     Some(topic) => topic,
                     None => return,
                 }
@@ -88,7 +88,7 @@ impl World {
 
     fn add_topic(&mut self, name: &str) -> Option<usize> {
         let topic = self.setup.topics.len();
-        let group = self.place_for_group(true).filter(|_| topic < Limits::MAX_TOPICS)?;
+        let group = self.slot_for_group(true).filter(|_| topic < Limits::MAX_TOPICS)?;
         let setup = Arc::make_mut(&mut self.setup);
         let own = setup.topics.add(name);
         (own.producers, own.is_created_by_client) = (0, true);
@@ -134,7 +134,7 @@ impl World {
                 self.trace.statistics.subscribe_later(topic, group);
             }
             None if !self.setup.has_group_called(&name) => {
-                if let Some(group) = self.place_for_group(self.has_members(&name)) {
+                if let Some(group) = self.slot_for_group(self.has_members(&name)) {
                     self.put_group(group, &name, topic);
                     let groups = &mut self.externals.adopted.groups;
                     groups.retain(|own| *own != group);

@@ -83,14 +83,14 @@ impl Track<'_> {
 
     fn operators(&self) -> Vec<Point> {
         let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
-        let place = |(broker, column): (BrokerId, Rect)| match broker {
+        let operator_x = |(broker, column): (BrokerId, Rect)| match broker {
             _ if facts.has_turn(broker) => Some(column.centre().x),
             _ if waits_after == Some(broker) => Some(column.right() - self.radius * 1.1),
             BrokerId(1) if facts.brokers.is_empty() => Some(column.x),
             _ => None,
         };
         self.columns()
-            .filter_map(place)
+            .filter_map(operator_x)
             .map(|x| Point::new(x, self.y))
             .collect()
     }
@@ -223,8 +223,8 @@ impl Track<'_> {
 fn gap(rect: Rect) -> [Shape; 3] {
     const PITCH: f64 = 9.0;
     let mut hatching = PathData::default();
-    for place in 1..=(rect.w / PITCH) as u32 {
-        let x = rect.right() - PITCH * f64::from(place);
+    for index in 1..=(rect.w / PITCH) as u32 {
+        let x = rect.right() - PITCH * f64::from(index);
         hatching.add_lines(&[(x, rect.bottom()), (x + PITCH, rect.y)]);
     }
     let hole = rect.inset(if rect.w > 1.0 { -1.0 } else { 0.0 });

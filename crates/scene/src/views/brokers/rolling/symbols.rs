@@ -66,8 +66,9 @@ impl Barrier {
             ink.stroke(width * 0.7).path(path)
         };
         let striped = |ink: Ink| {
-            let stripe = |place: f64| around(Point::new(centre.x, centre.y + place * height), width, height * 0.16);
-            let stripes = [-0.2, 0.2].map(|place| Ink::Paper.fill().faded(0.75).rect(stripe(place), 0.0));
+            let stripe =
+                |position: f64| around(Point::new(centre.x, centre.y + position * height), width, height * 0.16);
+            let stripes = [-0.2, 0.2].map(|position| Ink::Paper.fill().faded(0.75).rect(stripe(position), 0.0));
             let bar = ink.fill().rect(around(centre, width, height), 2.0);
             [bar].into_iter().chain(stripes).collect()
         };

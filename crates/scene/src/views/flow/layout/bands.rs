@@ -220,8 +220,8 @@ impl FlowScene {
 
     /// Draws a key at the start of its bands. `place.x` is the y of its centre line, and `place.y` the total width of
     /// its bands.
-    fn draw_key(&mut self, source: &FlowSource, first: usize, place: Point, has_salts: bool) -> Vec<Shape> {
-        let (columns, (y, width)) = (self.columns, (place.x, place.y));
+    fn draw_key(&mut self, source: &FlowSource, first: usize, y_and_width: Point, has_salts: bool) -> Vec<Shape> {
+        let (columns, (y, width)) = (self.columns, (y_and_width.x, y_and_width.y));
         let ink = if source.subject.is_some() {
             Ink::Key(source.mark.colour)
         } else {

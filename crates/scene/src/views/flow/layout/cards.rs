@@ -9,7 +9,7 @@ use crate::views::flow::describe::consumer_text;
 use crate::views::flow::model::FlowConsumer;
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{FlowRecord, PlacedRecord};
-use partitura_draw::symbols::{CardPlaces, Consumer, ConsumerCard, Mood, Workers};
+use partitura_draw::symbols::{CardLayout, Consumer, ConsumerCard, Mood, Workers};
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, text_at};
 use partitura_engine::base::NodeId;
 use partitura_run::symptom::Heat;
@@ -24,13 +24,13 @@ pub(in crate::views::flow) struct PlacedCard {
 }
 
 impl PlacedCard {
-    pub(in crate::views::flow) fn places(&self) -> CardPlaces {
-        CardPlaces(self.rect)
+    pub(in crate::views::flow) fn layout(&self) -> CardLayout {
+        CardLayout(self.rect)
     }
 
     /// Lays out the consumer's last processed records, newest next to the dial, as far as they fit left of `right`.
     pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
-        let strip = self.places().strip(right);
+        let strip = self.layout().strip(right);
         let (size, mut x, y) = (((0.84 * strip.h).round().max(15.0), strip.h), strip.x, strip.centre().y);
         let mut tiles = Vec::new();
         for record in records {
@@ -48,16 +48,15 @@ impl PlacedCard {
 
     /// Adds the workers to the card's shapes, and also returns the record of each busy worker.
     fn with_workers(&self, consumer: &FlowConsumer, mut shapes: Vec<Shape>) -> (Vec<Shape>, Vec<PlacedRecord>) {
-        let (workers, (centre, radius)) = (self.places().workers(consumer.workers.len()), self.places().dial());
+        let (workers, (centre, radius)) = (self.layout().workers(consumer.workers.len()), self.layout().dial());
         shapes.extend(workers.shapes(Point::new(centre.x + radius + 2.0, centre.y), |worker| {
             consumer.workers[worker]
         }));
         let busy = (0..consumer.workers.len()).filter(|worker| consumer.workers[*worker]);
-        let in_hand =
-            |(place, record): (Rect, &FlowRecord)| PlacedRecord::new(record, place.centre(), (place.w, place.h));
+        let in_hand = |(slot, record): (Rect, &FlowRecord)| PlacedRecord::new(record, slot.centre(), (slot.w, slot.h));
         (
             shapes,
-            busy.map(|worker| workers.place(worker))
+            busy.map(|worker| workers.slot(worker))
                 .zip(&consumer.records)
                 .map(in_hand)
                 .collect(),

@@ -119,20 +119,20 @@ impl FlowScene {
             let text = text_at((lane.0 + lane.1) / 2.0, (rows.0 + rows.1) / 2.0, 13.0, "No topic yet").middle();
             self.add_layer("no-topic", vec![Ink::Faint.text(text)]);
         }
-        for (place, (lane, placed)) in model.lanes.iter().zip(self.lanes.clone()).enumerate() {
+        for (lane_index, (lane, placed)) in model.lanes.iter().zip(self.lanes.clone()).enumerate() {
             let id = lane
                 .partition
                 .map_or_else(|| "lane-rest".to_owned(), |index| format!("lane-{index}"));
             self.add_layer(&id, self.trough(lane, &placed));
             self.add_layer(format!("{id}-read"), self.read_records(lane, &placed));
             let mut shapes = self.draw_pile(lane, &placed);
-            shapes.extend(self.marks(lane, &placed, place == 0));
+            shapes.extend(self.marks(lane, &placed, lane_index == 0));
             shapes.extend(self.entrance(lane, &placed));
             let texts = shapes.iter().filter_map(|shape| match shape {
                 Shape::Text(label) => Some(label.bounds()).filter(|text| text.overlaps(&placed.rect.inset(8.0))),
                 _ => None,
             });
-            self.lanes[place].free.1 = texts.map(|text| text.x).fold(placed.free.1, f64::min);
+            self.lanes[lane_index].free.1 = texts.map(|text| text.x).fold(placed.free.1, f64::min);
             self.add_layer(format!("{id}-pile"), shapes);
             let target = lane
                 .partition

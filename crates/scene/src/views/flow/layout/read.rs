@@ -11,15 +11,15 @@ impl FlowScene {
         let (first, space) = (position + 5.0, rect.right() - position - 7.0);
         let count = (space / (width + 2.0).max(16.0)).floor().max(1.0);
         let (pitch, y) = (space / count, rect.centre().y - height / 2.0);
-        let places = (0..count as u32).map(|place| Rect::new(first + pitch * f64::from(place), y, pitch - 2.0, height));
+        let slots = (0..count as u32).map(|slot| Rect::new(first + pitch * f64::from(slot), y, pitch - 2.0, height));
         // The bars of uncommitted and skipped records take precedence.
         let has_skipped_bar = lane.uncommitted.is_some() && lane.skipped > 0;
-        let places = places.filter(|place| place.x > self.committed_x(lane, placed) && !has_skipped_bar);
-        let tile = |(place, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {
-            offset: offset.filter(|_| Tile::has_two_lines(place)),
-            ..Tile::new(TileId::default(), mark.clone(), place).looking(RecordLook::Read)
+        let slots = slots.filter(|slot| slot.x > self.committed_x(lane, placed) && !has_skipped_bar);
+        let tile = |(slot, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {
+            offset: offset.filter(|_| Tile::has_two_lines(slot)),
+            ..Tile::new(TileId::default(), mark.clone(), slot).looking(RecordLook::Read)
         };
-        let mut shapes = draw_tiles(Vec::from_iter(places.zip(&lane.read).map(tile)).iter());
+        let mut shapes = draw_tiles(Vec::from_iter(slots.zip(&lane.read).map(tile)).iter());
         if lane.partition.is_some() && lane.uncommitted.is_none() {
             let is_read = lane.is_read || self.model.is_shared;
             shapes.extend(symbols::position_mark(

@@ -81,7 +81,7 @@ impl FlowScene {
             let mut tiles = waiting(lane, rect, columns.is_narrow);
             tiles.extend(
                 card.iter()
-                    .flat_map(|card| card.trail(&lane.handled, card.places().content_span().1)),
+                    .flat_map(|card| card.trail(&lane.handled, card.layout().content_span().1)),
             );
             let records = self.add_tiles(tiles);
             self.add_layer(format!("{id}-records"), records);
@@ -171,7 +171,7 @@ impl FlowScene {
             }
         }
         let Some(card) = placed.card else { return shapes };
-        let ((dial, radius), (left, right)) = (card.places().dial(), card.places().content_span());
+        let ((dial, radius), (left, right)) = (card.layout().dial(), card.layout().content_span());
         let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
         shapes.push(Ink::Edge.stroke(1.2).path(link));
         shapes.extend(symbols::card(card.rect, false, None));
@@ -185,7 +185,7 @@ impl FlowScene {
         } else {
             symbols::again_symbol(corner, size)
         });
-        if card.places().has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
+        if card.layout().has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
             let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };
             let (ink, text) = match lane.left {
                 0 => (Ink::Soft, "tries again".to_owned()),

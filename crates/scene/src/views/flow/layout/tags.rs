@@ -1,11 +1,11 @@
 //! Positions the names of records and the labels of a lesson step so that they cover no other text.
 
 use super::FlowScene;
-use crate::marks::MarkPlace;
+use crate::marks::MarkBounds;
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{PlacedRecord, Station};
-use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagPlaces, Tile};
+use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagLayout, Tile};
 use partitura_engine::base::NodeId;
 
 impl FlowScene {
@@ -35,8 +35,8 @@ impl FlowScene {
                 .map(|tile| tile.rect.inset(-3.0)),
         );
         let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
-        let mut places =
-            TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
+        let mut placer =
+            TagLayout::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
         // The read order list already names its records, so skip the tiles in it.
         let list = if model.tail.is_some() {
             self.columns.tail.0
@@ -53,7 +53,7 @@ impl FlowScene {
                 (None, Some((_, left))) if is_blocking => left.clone(),
                 (None, _) => continue,
             };
-            places.call_out(tile, text);
+            placer.call_out(tile, text);
         }
         // Producer cards already show their labels as their names.
         let is_named = |target: &Target| *target == Target::Producers && !model.senders.is_empty();
@@ -73,7 +73,7 @@ impl FlowScene {
                     .extend((!has_symptom).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
                 continue;
             };
-            let (width, is_thin_lane) = (places.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
+            let (width, is_thin_lane) = (placer.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
             // A thin lane has its label inside, because above it the label would cover the next lane.
             let inside = Rect::new(
                 rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
@@ -82,12 +82,12 @@ impl FlowScene {
                 0.0,
             );
             self.labels
-                .extend(places.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
+                .extend(placer.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
         }
     }
 
     /// Returns the bounds of everything that a lesson step can mark. Empty while nothing is marked.
-    pub(in crate::views::flow) fn mark_places(&self) -> Vec<MarkPlace> {
+    pub(in crate::views::flow) fn mark_bounds(&self) -> Vec<MarkBounds> {
         let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
         if !pointed.is_marking && pointed.marks.is_empty() {
             return Vec::new();

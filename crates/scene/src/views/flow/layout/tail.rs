@@ -131,11 +131,11 @@ impl FlowScene {
 
     fn draw_order(&mut self, records: &[FlowRecord]) {
         let (columns, left) = (self.columns, left_edge(&self.model));
-        let places = self.model.story.named.len().max(records.len()).max(2);
-        let pitch = ((columns.rows.1 - columns.rows.0) / places as f64).min(84.0);
-        let top = (columns.rows.0 + columns.rows.1 - pitch * places as f64) / 2.0;
+        let slot_count = self.model.story.named.len().max(records.len()).max(2);
+        let pitch = ((columns.rows.1 - columns.rows.0) / slot_count as f64).min(84.0);
+        let top = (columns.rows.0 + columns.rows.1 - pitch * slot_count as f64) / 2.0;
         let (mut shapes, mut tiles) = (Vec::new(), Vec::new());
-        for index in 0..places {
+        for index in 0..slot_count {
             let slot = Rect::new(left, top + pitch * index as f64, columns.tail.1 - left, pitch - 12.0);
             if index > 0 {
                 let mut arrow = PathData::default();

@@ -13,7 +13,7 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_format::seconds_down;
 use partitura_lesson::Detail;
-use partitura_run::projections::traffic::{DetourPlace, RecordId, RouteKey};
+use partitura_run::projections::traffic::{RecordId, RetryStage, RouteKey};
 use partitura_run::symptom::{Symptom, SymptomArea, SymptomKind};
 use std::iter::successors;
 
@@ -138,13 +138,13 @@ fn best_log<'a>(moment: &Moment<'a>, index: u16) -> Option<&'a Log> {
 /// The record at an offset, its key, and when it was sent.
 fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> {
     let entry = log.entries_from(offset).next().filter(|_| offset >= log.start())?;
-    let (place, record) = entry.record_at(offset)?;
+    let (index, record) = entry.record_at(offset)?;
     let key = match record.key {
         None => RouteKey::None,
         Some(key) if key == record.subject => RouteKey::Own,
         Some(key) => RouteKey::Part(key),
     };
-    Some(((record.subject, record.sequence), key, entry.batch.sent_us(place)))
+    Some(((record.subject, record.sequence), key, entry.batch.sent_us(index)))
 }
 
 fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bool) -> FlowLane {
@@ -204,7 +204,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     // Records that workers have begun leave the pile, and the later ones move up.
     let begun_at = |offset: &Offset| partition.begun.iter().find(|begun| begun.contains(offset));
     let is_begun = |offset: &Offset| begun_at(offset).is_some();
-    let place = |offset: Offset| {
+    let pile_index = |offset: Offset| {
         let begun = partition
             .begun
             .iter()
@@ -212,7 +212,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         (offset - front).saturating_sub(begun.sum())
     };
     let next_waiting = |offset| successors(Some(offset), |offset| Some(begun_at(offset)?.end)).last();
-    lane.waiting = place(end);
+    lane.waiting = pile_index(end);
     if !has_workers {
         lane.again = work.reached(index).min(end).saturating_sub(front);
     }
@@ -223,7 +223,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let named = story.named.iter().filter(|record| record.partition == index);
     let named = named
         .filter_map(|record| record.offset)
-        .filter(|offset| *offset >= front && place(*offset) >= Pile::MAX_TILES && !is_begun(offset));
+        .filter(|offset| *offset >= front && pile_index(*offset) >= Pile::MAX_TILES && !is_begun(offset));
     // A record above the high watermark cannot be read yet, but it is there.
     let last = if story.is_slow { log.end() } else { end };
     let first = successors(next_waiting(front), |offset| next_waiting(offset + 1)).take_while(|offset| *offset < last);
@@ -234,7 +234,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         if offset - front < lane.again {
             (record.look, record.is_quiet) = (RecordLook::Again, false);
         }
-        lane.records.push((place(offset), record));
+        lane.records.push((pile_index(offset), record));
     }
     // Uncommitted records are left out, because they have a bar of their own.
     lane.read = read(
@@ -249,7 +249,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let stripes = stripes(story, log, front, end).into_iter();
     let stripes = stripes.filter(|(before, ..)| *before == 0 || !is_begun(&(front + before)));
     lane.stripes = stripes
-        .map(|(before, colour, is_quiet)| (place(front + before), colour, is_quiet))
+        .map(|(before, colour, is_quiet)| (pile_index(front + before), colour, is_quiet))
         .collect();
     lane
 }
@@ -277,7 +277,7 @@ fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset:
     let mut record = story.record(id, index, Station::Lane, sent_us);
     (record.key, record.offset) = (Some(key), Some(offset));
     match moment.traffic.detours.get(id) {
-        Some(detour) if detour.place == DetourPlace::Main => {
+        Some(detour) if detour.stage == RetryStage::Main => {
             (record.came, record.travels) = ((Station::Dead, story.age_ms(detour.since_us)), true);
         }
         // The record is already in a retry topic, but its consumer has not moved on yet.
@@ -411,7 +411,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             .traffic
             .detours
             .all()
-            .filter(|(_, detour)| (detour.place, detour.partition) == (DetourPlace::Main, index));
+            .filter(|(_, detour)| (detour.stage, detour.partition) == (RetryStage::Main, index));
         for (id, detour) in redriven.take(Pile::MAX_TILES as usize) {
             if lane
                 .records

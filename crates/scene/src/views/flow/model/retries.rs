@@ -7,7 +7,7 @@ use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
 use partitura_format::seconds_down;
-use partitura_run::projections::traffic::{Detour, DetourPlace, Handler, RecordId};
+use partitura_run::projections::traffic::{Detour, Handler, RecordId, RetryStage};
 use tiny_sort::stable::sort_by_key;
 
 /// A retry topic or the dead-letter topic, with all its partitions.
@@ -50,15 +50,15 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
         topic.map(|(id, _)| tally.ways(id)).unwrap_or_default()
     };
     let lane = |role: Role| {
-        let (place, tier) = match role {
-            Role::Retry(tier) => (DetourPlace::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
-            _ => (DetourPlace::Dead, None),
+        let (location, tier) = match role {
+            Role::Retry(tier) => (RetryStage::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
+            _ => (RetryStage::Dead, None),
         };
         let mut here: Vec<(RecordId, &Detour)> = moment
             .traffic
             .detours
             .all()
-            .filter(|(_, one)| one.place == place)
+            .filter(|(_, one)| one.stage == location)
             .collect();
         sort_by_key(&mut here, |(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
@@ -93,16 +93,16 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
 }
 
 fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, FlowRecord) {
-    let station = |place| match place {
-        DetourPlace::Main => Station::Lane,
-        DetourPlace::Tier(tier) => Station::Retry(tier),
-        DetourPlace::Dead => Station::Dead,
+    let station = |location| match location {
+        RetryStage::Main => Station::Lane,
+        RetryStage::Tier(tier) => Station::Retry(tier),
+        RetryStage::Dead => Station::Dead,
     };
-    let mut record = story.record(id, detour.partition, station(detour.place), detour.since_us);
+    let mut record = story.record(id, detour.partition, station(detour.stage), detour.since_us);
     record.came = (station(detour.from), story.age_ms(detour.since_us));
     (record.travels, record.is_quiet) = (true, record.title.is_none() && !story.named.is_empty());
-    record.look = match detour.place {
-        DetourPlace::Dead => RecordLook::Dead,
+    record.look = match detour.stage {
+        RetryStage::Dead => RecordLook::Dead,
         _ if detour.follows => RecordLook::Plain,
         _ => RecordLook::Failed,
     };
@@ -111,7 +111,7 @@ fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, 
         detour.due_us.saturating_sub(story.now),
     );
     let share_left = left as f64 / whole.max(1) as f64;
-    if detour.place != DetourPlace::Dead && (is_few || record.title.is_some()) {
+    if detour.stage != RetryStage::Dead && (is_few || record.title.is_some()) {
         record.timer = Some((share_left, seconds_down(left)));
     }
     (1.0 - share_left, record)

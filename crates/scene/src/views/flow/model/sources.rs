@@ -195,8 +195,8 @@ fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
 /// Returns the subjects (unsalted keys) that get a row, from top to bottom, and the number left out.
 fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
     let workload = moment.world.keys();
-    let has_place = |subject: &KeyId| moment.traffic.routes.place_of(*subject).is_some();
-    let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_place).collect();
+    let has_slot = |subject: &KeyId| moment.traffic.routes.index_of(*subject).is_some();
+    let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_slot).collect();
     let unplaced = workload.len() - subjects.len();
     for subject in routes.iter().filter_map(|route| route.subject) {
         if !subjects.contains(&subject) && (unplaced == 0 || story.keys.contains(&subject)) {

@@ -107,7 +107,7 @@ impl Story {
         let named: Vec<NamedRecord> = all.iter().filter(has_title).cloned().collect();
         if moment.draws(Detail::Order) && titles.len() > 1 {
             for (id, title) in &mut titles {
-                title.rank = named.iter().position(|record| record.id == *id).map(|place| place + 1);
+                title.rank = named.iter().position(|record| record.id == *id).map(|index| index + 1);
             }
         }
 

@@ -99,7 +99,7 @@ impl Tail {
 }
 
 fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
-    let place = moment.traffic.routes.place_of(subject);
+    let slot = moment.traffic.routes.index_of(subject);
     let name = story.palette.text(subject);
     let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
     let partial: Vec<PartialCount> = if has_few_keys {
@@ -108,7 +108,7 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
         Vec::new()
     };
     let count = |node: NodeId| {
-        let whole = moment.traffic.work.count(Handler::Node(node), place?);
+        let whole = moment.traffic.work.count(Handler::Node(node), slot?);
         let own = partial
             .iter()
             .filter(|part| NodeId::Consumer(part.consumer) == node && part.key != subject);

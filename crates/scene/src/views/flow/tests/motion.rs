@@ -88,11 +88,11 @@ fn in_a_rebalance_the_links_let_go_and_connect_again() {
 #[test]
 fn a_steady_run_has_a_steady_picture() {
     let mut playback = open("celebrity-ad", 12_000_000);
-    let mut places = Vec::new();
+    let mut positions = Vec::new();
     watch(&mut playback, 17_000_000, 100_000, |scene, _| {
-        places.push(scene.lanes[3].rect.centre().y);
+        positions.push(scene.lanes[3].rect.centre().y);
     });
-    assert!(places.iter().all(|y| (y - places[0]).abs() < 2.5));
+    assert!(positions.iter().all(|y| (y - positions[0]).abs() < 2.5));
 }
 
 #[test]

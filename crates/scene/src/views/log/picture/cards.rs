@@ -1,6 +1,6 @@
 //! The writers, right of the logs. A wire leads to each log that one writes to. It is amber while a transaction is open there.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
@@ -29,10 +29,10 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], bo
     let top = (written.unwrap_or(bounds).centre().y - pitch * count / 2.0)
         .min(bounds.bottom() - pitch * count)
         .max(0.0);
-    for (writer, place) in writers.iter().zip(0..) {
+    for (writer, index) in writers.iter().zip(0..) {
         let centre = Point::new(
             bounds.centre().x,
-            sheet.ease(&writer.name, "y", top + pitch * (f64::from(place) + 0.5)),
+            sheet.ease(&writer.name, "y", top + pitch * (f64::from(index) + 0.5)),
         );
         let rect = around(centre, bounds.w, (pitch - 8.0).min(0.9 * bounds.w + 14.0));
         for log in logs.iter().filter(|log| log.replica.is_read) {

@@ -1,6 +1,6 @@
 //! The line above a log: its name, its broker, its symptom, and as many metrics as fit.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::symbols::{self, Badge, Rule};
@@ -64,7 +64,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
-    let place = match replica.is_leader {
+    let location = match replica.is_leader {
         true => replica.broker.clone(),
         false => format!("{} · {}", replica.broker, replica.role),
     };
@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let notes = [
         (&replica.next, Ink::Warn),
         (&batch, Ink::Text),
-        (&place, Ink::Soft),
+        (&location, Ink::Soft),
         (&replica.metrics, Ink::Soft),
         (&replica.size, Ink::Soft),
     ];

@@ -1,6 +1,6 @@
 //! A compacted log as a table: each key, with a line from its newest record.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, Point, Rect, Tile, around, symbols, text_at};

@@ -20,7 +20,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A tombstone: it has no value, and deletes its key.",
         ),
         (
-            vec![symbols::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
+            vec![symbols::empty_slots([around(at, 20.0, 22.0)], Ink::Edge)],
             "The cleaner or retention has removed the record. Its offset stays empty.",
         ),
         (

@@ -1,6 +1,6 @@
 //! Draws a bar above each record for its remaining retention time, and a line at the height of a new record's bar.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};

@@ -3,9 +3,9 @@
 mod cards;
 mod head;
 mod latest;
+mod layout;
 mod legend;
 mod lifetimes;
-mod places;
 mod readers;
 mod records;
 mod segments;
@@ -45,7 +45,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         false => ((0.17 * width).clamp(72.0, 180.0), (0.05 * width).max(14.0)),
     };
     let bounds = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
-    let logs = places::lay_out(sheet, &scene, bounds);
+    let logs = layout::lay_out(sheet, &scene, bounds);
     for log in &logs {
         head::draw(sheet, log);
         segments::draw(sheet, log, scene.has_segments);

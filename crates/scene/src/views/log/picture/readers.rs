@@ -1,6 +1,6 @@
 //! Draws a group below a log: its consumer at its position, and to the left the records that it has processed.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use super::records::tile;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;

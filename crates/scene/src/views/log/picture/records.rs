@@ -1,6 +1,6 @@
 //! Draws what a log has at each offset: a record, a transaction marker, or an empty slot.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use super::transactions::outcome_ink;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
@@ -61,7 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
         match (&column.content, tile(sheet, log, index, rect)) {
             _ if replica.strip.is_freed(index) && column.content != ColumnContent::More => {
-                shapes.push(symbols::empty_places([rect], Ink::Edge));
+                shapes.push(symbols::empty_slots([rect], Ink::Edge));
             }
             // The records of a busy log move too often for the eye to follow.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
@@ -76,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                 ));
             }
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(text_at(centre.x, centre.y, size, "…").middle())),
-            _ => shapes.push(symbols::empty_places([rect], Ink::Edge)),
+            _ => shapes.push(symbols::empty_slots([rect], Ink::Edge)),
         }
         let label = text_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
         // Offsets that would cover each other are left out.
@@ -103,16 +103,19 @@ fn number(column: &StripColumn) -> String {
 }
 
 /// Gives a column its tooltip, and lets a step mark it.
-fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
-    let (replica, column) = (log.replica, &log.replica.strip.columns[place]);
+fn note(sheet: &mut Sheet, log: &PlacedLog, column_index: usize, rect: Rect) {
+    let (replica, column) = (log.replica, &log.replica.strip.columns[column_index]);
     let (what, click) = match &column.content {
         ColumnContent::Record {
             id, text, is_tombstone, ..
         } => {
             let kind = is_tombstone
                 .then_some("tombstone")
-                .or(replica.strip.is_freed(place).then_some("only in the remote store"))
-                .or(replica.outcomes[place].map(Outcome::label));
+                .or(replica
+                    .strip
+                    .is_freed(column_index)
+                    .then_some("only in the remote store"))
+                .or(replica.outcomes[column_index].map(Outcome::label));
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {
                 Click::on(Target::Record(*id))
@@ -134,7 +137,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         (first, last) if first == last => format!("Offset {}, {what}", grouped(first)),
         (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
     };
-    sheet.thing(format!("entry-{}-{place}", log.id), rect, tooltip, click);
+    sheet.thing(format!("entry-{}-{column_index}", log.id), rect, tooltip, click);
     if log.topic.is_shown && replica.is_read {
         let (pointed, index) = (sheet.shown.pointed.clone(), replica.id.0.index);
         let is_here =

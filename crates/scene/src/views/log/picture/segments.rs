@@ -1,6 +1,6 @@
 //! The lane of a log, and a frame for each of its segments.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, Point, Rect, Shape, symbols, text_at};

@@ -1,6 +1,6 @@
 //! Draws the parts that only the remote store's row has: its header, and the symbols of its symptom.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::scene::StoreRow;
 use partitura_draw::symbols::{self, Badge};

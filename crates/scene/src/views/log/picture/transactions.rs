@@ -1,6 +1,6 @@
 //! A bracket above each transaction or batch.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::Sheet;
 use crate::views::log::brackets::Outcome;
 use partitura_draw::{Ink, PathData, Point, Rect, text_at};

@@ -1,6 +1,6 @@
 //! The lines at which readers must stop: the high watermark, and the last stable offset.
 
-use super::places::PlacedLog;
+use super::layout::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
 use partitura_draw::{Ink, PathData, Rect, Shape, symbols, text_at};

@@ -44,8 +44,8 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
 /// Draws a line at each cutover, where the jobs of one side end and those of the other begin.
 pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
     let mut shapes = Vec::new();
-    for (place, x, column) in board.shown(columns) {
-        if place > 0 && columns.list[place - 1].owner != column.owner {
+    for (index, x, column) in board.shown(columns) {
+        if index > 0 && columns.list[index - 1].owner != column.owner {
             let (x, top, bottom) = (x - board.pitch / 2.0, board.lanes[0].y, board.lanes[1].bottom());
             shapes.push(Ink::Text.stroke(2.5).path(PathData::lines(&[(x, top), (x, bottom)])));
             shapes.extend([top, bottom].map(|y| Ink::Text.fill().circle(Point::new(x, y), 3.5)));
@@ -81,7 +81,7 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
     if column.is_lost {
         shapes.extend(cross_symbol(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
     } else if !column.outcomes.contains(&MigrationOutcome::Effect) {
-        shapes.push(symbols::empty_places([slot], Ink::Edge));
+        shapes.push(symbols::empty_slots([slot], Ink::Edge));
     }
     for side in MigrationSide::BOTH {
         let (from, down) = (board.gap(side).0, if side == MigrationSide::Queue { 1.0 } else { -1.0 });

@@ -71,7 +71,7 @@ impl Board {
         // The newest job is at the right end, unless that would push both readers out of view.
         let ahead = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
         let ahead = ahead
-            .filter(|place| *place < columns.list.len())
+            .filter(|index| *index < columns.list.len())
             .max()
             .unwrap_or(columns.list.len());
         let end = columns.earlier + (columns.list.len().min(ahead + count / 2) + 1) as u64;

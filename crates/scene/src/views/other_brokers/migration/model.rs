@@ -80,7 +80,7 @@ fn in_queue<'r>(queue: &OtherSide<'r>) -> impl Iterator<Item = MigratedMessage> 
         .iter()
         .filter_map(OtherConsumer::work)
         .map(|work| work.delivery.body);
-    let prefetched = (0..model.consumers().len()).flat_map(move |place| model.prefetched(place).take(MAX_WAITING));
+    let prefetched = (0..model.consumers().len()).flat_map(move |index| model.prefetched(index).take(MAX_WAITING));
     let items = in_work.chain(prefetched.chain(model.queued().take(MAX_WAITING)).copied());
     items.map(
         |WorkItem {

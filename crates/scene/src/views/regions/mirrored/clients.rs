@@ -36,13 +36,13 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
         let (from, to) = (away.0.name(), home.0.name());
         sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
-        let place = |kind| symbols::empty_card(layout.client(away.0, kind));
-        sheet.layer("no-clients", KINDS.map(place).to_vec());
+        let bounds = |kind| symbols::empty_card(layout.client(away.0, kind));
+        sheet.layer("no-clients", KINDS.map(bounds).to_vec());
     }
     for (part, kind) in (10..).zip(KINDS) {
-        let place = layout.client(home.0, kind);
-        let (x, y) = (sheet.ease(part, "x", place.x), sheet.ease(part, "y", place.y));
-        draw_client(sheet, columns, home, kind, Rect { x, y, ..place });
+        let bounds = layout.client(home.0, kind);
+        let (x, y) = (sheet.ease(part, "x", bounds.x), sheet.ease(part, "y", bounds.y));
+        draw_client(sheet, columns, home, kind, Rect { x, y, ..bounds });
     }
 }
 
@@ -61,19 +61,19 @@ fn way(layout: &Layout, from: Region) -> Vec<Shape> {
 
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
     let port = inner_edge(rect, region, rect.centre().x);
-    let (group, place) = (topic.group().name(), region.name());
+    let (group, region_name) = (topic.group().name(), region.name());
     let (title, name, description, is_down, mut shapes) = match kind {
         Client::Producer => {
             let own = columns.iter().find(|column| column.origin() == region);
             let edge = own.map(|column| write_edge(sheet, column, port)).unwrap_or_default();
             let name = format!("producers of {}", topic.topic().name);
-            let description = format!("The producers in {place} send {} records a second.", topic.rate());
+            let description = format!("The producers in {region_name} send {} records a second.", topic.rate());
             ("producer", name, description, is_down(topic.world()), edge)
         }
         Client::Consumer => {
             let runs = has_running_consumer(topic);
             let description = format!(
-                "The group {group} {} in {place}.",
+                "The group {group} {} in {region_name}.",
                 if runs { "runs" } else { "does not run" }
             );
             let is_down = !runs && topic.own_apps().next().is_some();
@@ -87,7 +87,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
         }
     };
     shapes.extend(client(kind, rect, title, sheet.font, is_down));
-    sheet.layer(format!("{kind:?}-{place}"), shapes);
+    sheet.layer(format!("{kind:?}-{region_name}"), shapes);
     let click = Click::on(Target::System(SystemPart::Region(region), None));
     sheet.part(&part_name(region, &name), rect, description, click);
 }

@@ -58,7 +58,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
     let is_lost = pair.source.is_down;
     let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.remote_lane, offset));
     let empty = scale.in_bar(column.remote_lane, &tail).into_iter().chain(slots);
-    let mut shapes = vec![symbols::empty_places(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
+    let mut shapes = vec![symbols::empty_slots(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
     let own = scale.stretch(column.source_lane, &tail);
     let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
     let name = origin.name();
@@ -120,8 +120,8 @@ fn remote_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) 
         let age_us = age_us.filter(|age_us| *age_us < latency_us + WRITING_US && pair.mirror_runs == Some(true))?;
         (age_us as f64 / latency_us as f64).min(1.0)
     };
-    let (from, place) = (original.rect.centre(), column.scale.tile(column.remote_lane, offset));
-    let rect = around(between(from, place.centre(), share), place.w, place.h);
+    let (from, slot) = (original.rect.centre(), column.scale.tile(column.remote_lane, offset));
+    let rect = around(between(from, slot.centre(), share), slot.w, slot.h);
     let has_moved = age_us.is_some_and(|age_us| age_us < latency_us + (RECENT_US * sheet.speed) as Micros);
     let tile = new_tile(sheet, column.origin(), record_of(original)?, true, rect);
     Some(tile.along(has_moved.then_some(from)))

@@ -1,7 +1,7 @@
 //! A source log and its remote log at one moment. All offsets are expressed as source offsets, so a record has the same
 //! position in both logs.
 
-use super::offsets::{place_in_source, stretches};
+use super::offsets::{position_in_source, stretches};
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, System};
 use partitura_engine::log::Log;
 use partitura_engine::sim::{Focus, Mirrored, World};
@@ -63,7 +63,7 @@ impl<'w> LogPair<'w> {
         let logs = source.longest_logs().zip(remote.longest_logs());
         let logs = (0..).zip(logs.map(|(source, remote)| (source.log(), remote.log())));
         let (partition, (source_log, remote_log)) = logs.min_by_key(|(_, (source, _))| source.end() == 0)?;
-        let in_source = |offset| place_in_source(source_log, remote_log, offset);
+        let in_source = |offset| position_in_source(source_log, remote_log, offset);
         let mirror_runs = target.mirror().map(|_| target.is_there(NodeId::System(System::Mirror)));
         Some(Self {
             source: RegionLog::new(region, source, partition, source_log, |offset| offset)?,
@@ -117,13 +117,13 @@ impl<'w> LogPair<'w> {
 }
 
 impl<'w> RegionLog<'w> {
-    /// Reads a log and the progress of its region's group. `place` maps an offset of this log to a source offset.
+    /// Reads a log and the progress of its region's group. `to_source` maps an offset of this log to a source offset.
     fn new(
         region: Region,
         topic: Focus<'w>,
         index: u16,
         log: &'w Log,
-        place: impl Fn(Offset) -> Offset,
+        to_source: impl Fn(Offset) -> Offset,
     ) -> Option<Self> {
         let partition = topic.topic_id()?.partition_at(index);
         let committed = topic.committed_offset(topic.group().name(), partition).flatten();
@@ -132,17 +132,17 @@ impl<'w> RegionLog<'w> {
         let (offsets, at) = (log.start()..log.end(), position.or(committed));
         let processed = stretches(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
         let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];
-        let places = |stretch: &Range<Offset>| place(stretch.start)..place(stretch.end);
+        let to_source_range = |stretch: &Range<Offset>| to_source(stretch.start)..to_source(stretch.end);
         Some(Self {
             region,
             topic,
             log,
             is_down: is_down(topic.world()),
-            stored: places(&offsets),
+            stored: to_source_range(&offsets),
             // A lost region's coordinator does not respond, so fall back to the end of the last processed range.
-            group_at: at.or(latest.last().map(|stretch| stretch.end)).map(&place),
+            group_at: at.or(latest.last().map(|stretch| stretch.end)).map(&to_source),
             is_read: position.is_some(),
-            processed: latest.iter().map(places).collect(),
+            processed: latest.iter().map(to_source_range).collect(),
         })
     }
 }

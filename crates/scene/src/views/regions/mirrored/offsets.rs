@@ -21,8 +21,8 @@ pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Off
 /// on MirrorMaker keeping the record's timestamp.
 fn offset_in_source(source: &Log, remote: &Log, offset: Offset) -> Option<Offset> {
     let entry = remote.entries_from(offset).next()?;
-    let (place, wanted) = entry.record_at(offset)?;
-    let timestamp = entry.batch.create_time_at(place);
+    let (index, wanted) = entry.record_at(offset)?;
+    let timestamp = entry.batch.create_time_at(index);
     let entries = source.entries_from(source.start());
     let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
     let mut records = late_enough.take(MAX_BATCHES).flat_map(LogEntry::records);
@@ -32,10 +32,10 @@ fn offset_in_source(source: &Log, remote: &Log, offset: Offset) -> Option<Offset
 
 /// Maps a position in the remote log to one in the source: before the same record, or after the last replicated one.
 /// Returns the source's log start offset if the source no longer has the record.
-pub(super) fn place_in_source(source: &Log, remote: &Log, offset: Offset) -> Offset {
+pub(super) fn position_in_source(source: &Log, remote: &Log, offset: Offset) -> Offset {
     let after_previous = || Some(offset_in_source(source, remote, offset.checked_sub(1)?)? + 1);
-    let place = offset_in_source(source, remote, offset).or_else(after_previous);
-    place
+    let position = offset_in_source(source, remote, offset).or_else(after_previous);
+    position
         .unwrap_or(0)
         .clamp(source.start(), source.end().max(source.start()))
 }

@@ -50,9 +50,9 @@ impl Scale {
 
     /// The left edge of the record at that offset.
     pub(super) fn x(&self, offset: Offset) -> f64 {
-        let place = offset.min(self.offsets.end).saturating_sub(self.offsets.start) as f64;
+        let index = offset.min(self.offsets.end).saturating_sub(self.offsets.start) as f64;
         let (pressed, length) = self.bar;
-        self.left + length * (place / pressed.max(1e-9)).min(1.0) + (place - pressed).max(0.0) * self.pitch
+        self.left + length * (index / pressed.max(1e-9)).min(1.0) + (index - pressed).max(0.0) * self.pitch
     }
 
     /// The offsets that have tiles.

@@ -33,17 +33,17 @@ impl Layout {
         let dy = reach(h / 2.0 + 0.5 * ground, (map.h - h) / 2.0);
         let Point { x, y } = map.centre();
         let sites = [(x, y + dy), (x - dx, y - dy), (x + dx, y - dy)].map(|(x, y)| around(Point::new(x, y), w, h));
-        let place = beside(
+        let producer = beside(
             &sites,
             model.leader.unwrap_or(0),
             client_size(sheet.font, 0.45 * h),
             0.06 * width,
         );
-        let (x, y) = (place.x.min(map.right() - place.w).max(map.x), place.y);
+        let (x, y) = (producer.x.min(map.right() - producer.w).max(map.x), producer.y);
         Self {
             sites,
             ground,
-            producer: Rect::new(sheet.ease(1, "x", x), sheet.ease(1, "y", y), place.w, place.h),
+            producer: Rect::new(sheet.ease(1, "x", x), sheet.ease(1, "y", y), producer.w, producer.h),
             corner: Point::new(map.right(), map.bottom()),
             waits: Rect::new(map.x, height - waits_height, map.w, waits_height - 5.0),
         }

@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, bounds: Rect, model: &Stretched) {
     let description = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
         format!("The last write was acknowledged after {}.", time_down(us))
     });
-    sheet.part_place("waits", bounds);
+    sheet.part_bounds("waits", bounds);
     sheet.say(description.clone());
     sheet
         .thing("part-waits".to_owned(), bounds, description, Click::NOTHING)

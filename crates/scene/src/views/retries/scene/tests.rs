@@ -100,7 +100,11 @@ fn a_poison_record_becomes_a_dead_letter_and_can_be_sent_back() {
     let scene = played.look(Some(&letter.tile.name));
     let (_, followed) = scene.chosen.unwrap();
     let followed = followed.expect("a journey");
-    let topics: Vec<String> = followed.places.iter().map(|place| place.topic.clone()).collect();
+    let topics: Vec<String> = followed
+        .locations
+        .iter()
+        .map(|location| location.topic.clone())
+        .collect();
     let main = &scene.columns[0].topic;
     assert_eq!(
         topics,
@@ -111,7 +115,7 @@ fn a_poison_record_becomes_a_dead_letter_and_can_be_sent_back() {
             format!("{main}-dlq")
         ]
     );
-    assert_eq!(followed.places[0].spot, "P1 @ 20");
+    assert_eq!(followed.locations[0].spot, "P1 @ 20");
     assert_eq!(followed.dead_letter, Some(letter.at));
     assert!(followed.headers.contains(&("retry-original-offset", "20".to_owned())));
     let marks = crate::views::retries::followed::marks(&played.0, &letter.tile.name);
@@ -132,7 +136,7 @@ fn the_stop_policy_blocks_only_the_partition_of_the_failed_record() {
         panic!("one blocked record: {:?}", scene.stands)
     };
     assert_eq!(
-        (stands.place.as_str(), stands.what.as_str()),
+        (stands.location.as_str(), stands.what.as_str()),
         ("P1 @ 20", "P1 is blocked at offset 20")
     );
     assert!(
@@ -170,7 +174,7 @@ fn skipped_records_are_listed() {
     let mut played = Played::with(&[("failure.policy", "skip"), ("poison", "offset:1:20")]);
     let scene = played.at(10);
     assert_eq!(scene.skipped.len(), 1);
-    assert!(scene.skipped[0].place.ends_with("-1 @ 20"), "{:?}", scene.skipped);
+    assert!(scene.skipped[0].location.ends_with("-1 @ 20"), "{:?}", scene.skipped);
     assert_eq!(count(&scene, 0, "skipped"), 1);
     assert!(scene.stands.is_empty() && scene.columns.len() == 1);
 }

@@ -52,8 +52,8 @@ impl<T: Copy> PulsarTopic<T> {
             PulsarSubscription::Shared => self.dispatch_in_turn(now),
             PulsarSubscription::KeyShared => self.dispatch_by_key(now),
             PulsarSubscription::Exclusive | PulsarSubscription::Failover => {
-                if let Some(place) = self.active.and_then(|active| self.place_of(active)) {
-                    self.send_up_to(usize::MAX, place, now);
+                if let Some(index) = self.active.and_then(|active| self.index_of(active)) {
+                    self.send_up_to(usize::MAX, index, now);
                 }
             }
         }
@@ -63,9 +63,9 @@ impl<T: Copy> PulsarTopic<T> {
         let count = self.consumers.len();
         loop {
             let first = if self.turn < count { self.turn } else { 0 };
-            let mut places = (first..count).chain(0..first);
-            match places.find(|place| self.consumers[*place].permits() > 0) {
-                Some(place) if self.send_up_to(ROUND_ROBIN_BATCH, place, now) > 0 => self.turn = place + 1,
+            let mut indexes = (first..count).chain(0..first);
+            match indexes.find(|index| self.consumers[*index].permits() > 0) {
+                Some(index) if self.send_up_to(ROUND_ROBIN_BATCH, index, now) > 0 => self.turn = index + 1,
                 _ => return,
             }
         }
@@ -79,7 +79,7 @@ impl<T: Copy> PulsarTopic<T> {
         {
             let is_drained = |owner: &usize| self.holders.get(&hash).is_none_or(|(holder, _)| holder == owner);
             let owner = self.ring.owner(hash).filter(is_drained);
-            match owner.and_then(|owner| self.place_of(owner)) {
+            match owner.and_then(|owner| self.index_of(owner)) {
                 Some(index) if self.consumers[index].permits() > 0 => self.send(id, index),
                 _ => self.passed.push(id),
             }

@@ -157,7 +157,7 @@ impl<T: Copy> PulsarTopic<T> {
         self.rewinds_us = self.rewinds_us.max(Some(now + reconnect_us(0)));
     }
 
-    fn place_of(&self, consumer: usize) -> Option<usize> {
+    fn index_of(&self, consumer: usize) -> Option<usize> {
         self.consumers.iter().position(|one| one.id == consumer)
     }
 
@@ -235,8 +235,8 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     }
 
     fn disconnect(&mut self, consumer: usize, now: Micros) {
-        if let Some(place) = self.place_of(consumer) {
-            self.consumers.remove(place);
+        if let Some(index) = self.index_of(consumer) {
+            self.consumers.remove(index);
             self.take_back_all(Some(consumer), CONSUMER_IS_GONE);
             self.reassign(now);
             self.dispatch(now);
@@ -256,7 +256,7 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
 
     /// The acknowledgement counts also if another consumer has the message by now.
     fn ack(&mut self, consumer: usize, id: DeliveryTag, now: Micros) {
-        if self.outage.is_none() && self.place_of(consumer).is_some() {
+        if self.outage.is_none() && self.index_of(consumer).is_some() {
             self.release(id);
             self.redeliveries.remove(&id);
             self.ledgers.ack(id);
@@ -265,7 +265,7 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     }
 
     fn nack(&mut self, consumer: usize, id: DeliveryTag, now: Micros) {
-        if let Some(index) = self.place_of(consumer) {
+        if let Some(index) = self.index_of(consumer) {
             self.consumers[index].nack(id, now + self.nack_delay_us);
         }
     }
@@ -313,13 +313,13 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     }
 
     fn buffered(&self, consumer: usize) -> usize {
-        let index = self.place_of(consumer);
+        let index = self.index_of(consumer);
         index.map_or(0, |index| self.consumers[index].receiver_queue.len())
     }
 
     fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_> {
-        let places = self.place_of(consumer).into_iter();
-        let deliveries = places.flat_map(|index| &self.consumers[index].receiver_queue);
+        let indexes = self.index_of(consumer).into_iter();
+        let deliveries = indexes.flat_map(|index| &self.consumers[index].receiver_queue);
         Box::new(deliveries.map(|delivery| &delivery.body))
     }
 

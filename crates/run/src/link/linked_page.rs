@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The state of the page that a link restores, such as the open view.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct PagePlace {
+pub struct LinkedPage {
     /// The open view; `None` lets the lesson choose.
     pub view_id: Option<ViewId>,
     /// The key, record or group that is shown; empty for none.

@@ -8,13 +8,13 @@ use tiny_sort::stable::sort_by;
 pub const TAG_HEIGHT: f64 = 19.0;
 
 /// Positions the record names and lesson labels of one picture, and tracks which space is taken.
-pub struct TagPlaces {
+pub struct TagLayout {
     bounds: Rect,
     taken: Vec<Rect>,
     avoided: Vec<Rect>,
 }
 
-impl TagPlaces {
+impl TagLayout {
     /// Creates a layout within `bounds`. `taken` holds the bounding boxes of the texts that are already in the picture.
     pub fn new(bounds: Rect, taken: Vec<Rect>) -> Self {
         Self {
@@ -83,7 +83,7 @@ impl TagPlaces {
     /// bottom edge. If none is free, the frame covers other text.
     fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
         let bounds = self.bounds;
-        let place = |rows: i32, sideways: i32, is_below: bool| {
+        let candidate = |rows: i32, sideways: i32, is_below: bool| {
             let away = 7.0 * f64::from(rows.abs());
             let y = if is_below {
                 near.bottom() + 7.0 * f64::from(rows)
@@ -103,9 +103,9 @@ impl TagPlaces {
         };
         // A label without a line may overlap its target, in case the target fills the bounds.
         let all = (if has_stem { 0 } else { -6 }..16).flat_map(|rows| {
-            (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
+            (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| candidate(rows, sideways, is_below)))
         });
-        let mut places: Vec<(f64, Rect)> = all
+        let mut candidates: Vec<(f64, Rect)> = all
             .filter(|(_, frame)| frame.y >= bounds.y && frame.bottom() <= bounds.bottom())
             .collect();
         let beside = Rect::new(
@@ -114,16 +114,16 @@ impl TagPlaces {
             width,
             TAG_HEIGHT,
         );
-        places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
-        sort_by(&mut places, |a, b| a.0.total_cmp(&b.0));
+        candidates.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
+        sort_by(&mut candidates, |a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
         // Covering an avoided area has a fixed cost, because a position far from the target is even less clear.
         let cost = |(cost, frame): &&(f64, Rect)| cost + if is_off(&self.avoided, frame) { 0.0 } else { 60.0 };
-        let free = places.iter().filter(|(_, frame)| is_off(&self.taken, frame));
+        let free = candidates.iter().filter(|(_, frame)| is_off(&self.taken, frame));
         let free = free.min_by(|a, b| cost(a).total_cmp(&cost(b)));
         let frame = free
-            .or(places.first())
-            .map_or(place(0, 0, false).1, |(_, frame)| *frame);
+            .or(candidates.first())
+            .map_or(candidate(0, 0, false).1, |(_, frame)| *frame);
         self.taken.push(frame);
         frame
     }

@@ -7,14 +7,14 @@ use crate::sim::World;
 /// The location of a real client's record, in its partition and in the stored payloads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Plain data.
-pub struct RealRecordPlace {
+pub struct RealRecordLocation {
     pub partition: PartitionId,
     pub offset: Offset,
     /// The id of the batch's payload bytes, and the record's offset delta in that batch.
     pub payload: (PayloadId, u32),
 }
 
-impl RealRecordPlace {
+impl RealRecordLocation {
     /// Returns the location of the record at `index` in `batch`, or `None` if no real client wrote the batch.
     pub(super) fn new(partition: PartitionId, offset: Offset, batch: &Batch, index: usize) -> Option<Self> {
         Some(Self {
@@ -29,16 +29,21 @@ impl World {
     /// Locates the record at an offset of a broker's replica. `None` if there is no record, or if no real client wrote
     /// it.
     #[must_use]
-    pub fn real_record_at(&self, partition: PartitionId, broker: BrokerId, offset: Offset) -> Option<RealRecordPlace> {
+    pub fn real_record_at(
+        &self,
+        partition: PartitionId,
+        broker: BrokerId,
+        offset: Offset,
+    ) -> Option<RealRecordLocation> {
         let entry = self.replica_at(broker, partition)?.log().entries_from(offset).next()?;
-        let (place, _) = entry.record_at(offset)?;
-        RealRecordPlace::new(partition, offset, &entry.batch, place)
+        let (index, _) = entry.record_at(offset)?;
+        RealRecordLocation::new(partition, offset, &entry.batch, index)
     }
 
     /// Locates the real client's record with that subject and sequence number in each topic of the setup. Scans the
     /// leaders' logs.
     #[must_use]
-    pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordPlace> {
+    pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordLocation> {
         let in_log = |partition: PartitionId| {
             let (_, log) = self.authoritative_replica(partition, self.image().partitions.get(&partition)?)?;
             log.entries_backwards().find_map(|entry| {
@@ -46,7 +51,7 @@ impl World {
                 let index = records
                     .iter()
                     .position(|record| (record.subject, record.sequence) == (subject, sequence))?;
-                RealRecordPlace::new(partition, entry.offset_at(index), &entry.batch, index)
+                RealRecordLocation::new(partition, entry.offset_at(index), &entry.batch, index)
             })
         };
         let topics = self.topics();

@@ -9,7 +9,7 @@ use partitura_engine::wire::Acl;
 use partitura_lesson::Detail;
 use tiny_sort::stable::sort_by_key;
 
-pub(super) struct Places<'a> {
+pub(super) struct SecurityLayout<'a> {
     /// One row for each application, in the same order.
     pub(super) rows: Vec<Row>,
     /// The bounds of each resource, with an ACL that names the resource.
@@ -38,7 +38,7 @@ pub(super) struct Road {
     /// The bounds of the permission's badge, in front of its door in the ACL wall.
     pub(super) ticket: Rect,
     pub(super) door: Point,
-    /// The index of the resource in [`Places::resources`].
+    /// The index of the resource in [`SecurityLayout::resources`].
     pub(super) resource: usize,
     pub(super) end: Point,
 }
@@ -65,7 +65,7 @@ impl Road {
 /// The minimum and maximum height of one permission, in pixels.
 const PITCH: (f64, f64) = (26.0, 130.0);
 
-impl<'a> Places<'a> {
+impl<'a> SecurityLayout<'a> {
     pub(super) fn new(sheet: &mut Sheet, applications: &'a [Application]) -> Self {
         let (width, height) = sheet.size;
         let margin = if sheet.is_narrow() { 6.0 } else { 16.0 };

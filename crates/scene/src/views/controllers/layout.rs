@@ -7,7 +7,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use tiny_sort::stable::{sort, sort_by_key};
 
-pub(super) struct Places {
+pub(super) struct ControllersLayout {
     /// The frame around all controllers.
     pub(super) quorum: Rect,
     /// The controllers' cards, in the order of `ClusterView::controllers`.
@@ -26,7 +26,7 @@ pub(super) struct Places {
 
 const NARROWEST_BROKER: f64 = 62.0;
 
-impl Places {
+impl ControllersLayout {
     pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, has_past: bool) -> Self {
         let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
         let all = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
