@@ -1,9 +1,9 @@
 //! The panel of a challenge: its task and requirements beside the board, and the test of the design.
 
-mod demand;
 mod interview;
 mod objections;
 mod on_path;
+mod requirement;
 mod result;
 mod task;
 mod test;
@@ -18,10 +18,10 @@ use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
 use interview::use_clarifications;
-use partitura_design::judge::{DemandState, Design, Examination, demand_terms, dollars, given_terms};
+use partitura_design::judge::{Design, Examination, RequirementState, dollars, given_terms, requirement_terms};
 use partitura_exam::brief;
 use partitura_format::grouped;
-use partitura_lesson::challenge::{CHALLENGES, Demand, DemandTest};
+use partitura_lesson::challenge::{CHALLENGES, Requirement, RequirementTest};
 use partitura_scene::menu::more::MoreEntry;
 use test::TestState;
 use yew::prelude::*;
@@ -63,16 +63,16 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let index = number.map_or(String::new(), |number| {
         format!(" {} of {}", number + 1, CHALLENGES.len())
     });
-    let is_known = |demand: &Demand| {
+    let is_known = |requirement: &Requirement| {
         let mut asked = clarifications.iter().flatten();
-        clarifications.is_none() || asked.any(|question| question.uncovers(demand, challenge))
+        clarifications.is_none() || asked.any(|question| question.uncovers(requirement, challenge))
     };
     let known = || {
         challenge
-            .demands
+            .requirements
             .iter()
             .enumerate()
-            .filter(|(_, demand)| is_known(demand))
+            .filter(|(_, requirement)| is_known(requirement))
     };
     let task = match clarifications {
         Some(_) => format!(
@@ -87,14 +87,14 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let met = verdicts
         .iter()
         .flatten()
-        .filter(|one| one.state == DemandState::Met)
+        .filter(|one| one.state == RequirementState::Met)
         .count();
     let heading = match examination {
         None if clarifications.is_some() => "The demands that you have asked about".to_owned(),
         None => "The demands".to_owned(),
         Some(_) if !is_current => "You have changed the design: test it again".to_owned(),
         Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
-        Some(_) => format!("Your design passes {met} of {}", challenge.demands.len()),
+        Some(_) => format!("Your design passes {met} of {}", challenge.requirements.len()),
     };
     // The rows stay in their order while the runs are played.
     let is_judged = examination.is_some_and(|test| test.played() >= test.runs());
@@ -102,24 +102,26 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         is_judged
             && verdicts
                 .as_ref()
-                .is_some_and(|all| all[index].state == DemandState::Failed)
+                .is_some_and(|all| all[index].state == RequirementState::Failed)
     };
     let (failed, others): (Vec<_>, Vec<_>) = known().partition(|(index, _)| has_failed(*index));
-    let demands = failed.into_iter().chain(others).map(|(index, own)| {
+    let requirements = failed.into_iter().chain(others).map(|(index, own)| {
         let verdict = verdicts.as_ref().map(|verdicts| verdicts[index].clone());
-        html! { <demand::DemandRow key={index} {index} demand={own.clone()} {verdict} is_stale={!is_current} /> }
+        html! { <requirement::RequirementRow key={index} {index} requirement={own.clone()} {verdict} is_stale={!is_current} /> }
     });
     let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
-    let budget = known().find_map(|(_, demand)| match demand.test {
-        DemandTest::Cost(most) => Some(format!(" of {}", dollars(most))),
-        DemandTest::Played { .. } => None,
+    let budget = known().find_map(|(_, requirement)| match requirement.test {
+        RequirementTest::Cost(most) => Some(format!(" of {}", dollars(most))),
+        RequirementTest::Played { .. } => None,
     });
     let budget = budget.unwrap_or_default();
     let best = match clarifications {
         Some(_) => String::new(),
         None => format!(" · best known: {}", dollars(challenge.best_cost)),
     };
-    let terms = Vec::from_iter(known().map(|(_, demand)| (demand.title.clone(), demand_terms(challenge, demand))));
+    let terms = Vec::from_iter(
+        known().map(|(_, requirement)| (requirement.title.clone(), requirement_terms(challenge, requirement))),
+    );
     // On a phone the requirements are below the board, and only the button is in view.
     let requirements_node = body.clone();
     let test = button("strong", "test-design").on(on_test.reform(move |event| {
@@ -141,7 +143,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
                 <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
-                <ol class="demands">{ for demands }</ol>
+                <ol class="demands">{ for requirements }</ol>
                 if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
                     { test.objections.as_deref().map(objections::view) }
                 }

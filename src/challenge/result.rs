@@ -5,7 +5,7 @@ use crate::browser::save;
 use crate::components::button::button;
 use crate::context::RunContext;
 use crate::dialogs::real_kafka;
-use partitura_design::judge::{DemandState, DemandVerdict, Examination, dollars};
+use partitura_design::judge::{Examination, RequirementState, RequirementVerdict, dollars};
 use partitura_lesson::ViewId;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_scene::menu::more::MoreEntry;
@@ -27,8 +27,8 @@ pub(super) fn view(
         Ordering::Equal => ", the same as the best known design".to_owned(),
         Ordering::Greater => format!(", {} more than the best known design", dollars(cost.total - best)),
     };
-    let is_failed = |(_, verdict): &&(&str, DemandVerdict)| verdict.state == DemandState::Failed;
-    let limit = |(title, verdict): &(&str, DemandVerdict)| {
+    let is_failed = |(_, verdict): &&(&str, RequirementVerdict)| verdict.state == RequirementState::Failed;
+    let limit = |(title, verdict): &(&str, RequirementVerdict)| {
         let watch = verdict.replay.as_ref().map(|replay| watch_button(context, replay));
         html! { <li><b>{ format!("{title}. ") }</b>{ verdict.sentence() }{ " " }{ watch }</li> }
     };

@@ -75,7 +75,7 @@ pub fn WatchedMetric() -> Html {
     html! {
         <div class="watched" data-testid="watched">
             <div>
-                if let Some(demand) = &replay.demand { <p><b>{ format!("Not met: {demand}") }</b></p> }
+                if let Some(requirement) = &replay.demand { <p><b>{ format!("Not met: {requirement}") }</b></p> }
                 <p>if replay.demand.is_some() { { &replay.title } } else { <b>{ &replay.title }</b> }{ end }</p>
             </div>
             { metric }

@@ -82,8 +82,8 @@ pub(super) fn answers(id: &str) -> Option<Html> {
     let challenge = Scenario::built_in(id).filter(|_| is_challenge(id))?.challenge?;
     Some(html! {
         <ul class="practice-bullets" data-testid="choices">
-            for (demand, choices) in challenge.demands.iter().zip(best_choices(id)) {
-                <li><b>{ &demand.title }{ ". " }</b>{ choices }</li>
+            for (requirement, choices) in challenge.requirements.iter().zip(best_choices(id)) {
+                <li><b>{ &requirement.title }{ ". " }</b>{ choices }</li>
             }
         </ul>
     })
@@ -101,7 +101,7 @@ fn challenge(id: &str, has_answers: bool) -> Option<Html> {
                 for sentence in best_design(id).ok()?.sentences() { <p>{ sentence }</p> }
             } else {
                 <ol>
-                    for demand in &scenario.challenge.as_ref()?.demands { <li class="worksheet-line">{ &demand.title }{ ":" }</li> }
+                    for requirement in &scenario.challenge.as_ref()?.requirements { <li class="worksheet-line">{ &requirement.title }{ ":" }</li> }
                 </ol>
             }
         </>

@@ -3,7 +3,9 @@
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
 use partitura_board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, Hint, Objection, dollars};
+use partitura_design::judge::{
+    Design, Examination, Examiner, Hint, Objection, RequirementState, RequirementVerdict, dollars,
+};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_format::joined;
@@ -131,7 +133,7 @@ fn play(mut examination: Examination) -> Result<Examination, Failure> {
 
 /// Returns the URL fragment that replays the worst run. `None` if there is no such run, or the challenge is not an
 /// unmodified built-in one.
-fn watch_link(verdict: &DemandVerdict, plan: &Plan) -> Option<String> {
+fn watch_link(verdict: &RequirementVerdict, plan: &Plan) -> Option<String> {
     let replay = verdict.replay.as_ref()?;
     Scenario::built_in(&plan.scenario.id).filter(|built_in| *built_in == *plan.scenario)?;
     let link = Link::from_plan(&replay.plan(plan).ok()?, None, Some(replay.from_us));
@@ -140,14 +142,14 @@ fn watch_link(verdict: &DemandVerdict, plan: &Plan) -> Option<String> {
 
 fn as_text(examination: &Examination, plan: &Plan) -> String {
     let (challenge, verdicts) = (&examination.design.challenge, examination.verdicts());
-    let met = verdicts.iter().filter(|one| one.state == DemandState::Met).count();
+    let met = verdicts.iter().filter(|one| one.state == RequirementState::Met).count();
     let (title, all) = (&plan.scenario.title, verdicts.len());
     let mut text = format!("{title}: the design meets {met} of {all} demands.\n\n");
-    for (demand, verdict) in challenge.demands.iter().zip(&verdicts) {
-        let is_met = verdict.state == DemandState::Met;
+    for (requirement, verdict) in challenge.requirements.iter().zip(&verdicts) {
+        let is_met = verdict.state == RequirementState::Met;
         let mark = if is_met { "pass" } else { "FAIL" };
-        let _ = writeln!(text, "{mark}  {}\n      {}", demand.title, verdict.sentence());
-        if let Some(hint) = verdict.hint_text(demand, &plan.scenario.glossary) {
+        let _ = writeln!(text, "{mark}  {}\n      {}", requirement.title, verdict.sentence());
+        if let Some(hint) = verdict.hint_text(requirement, &plan.scenario.glossary) {
             let _ = writeln!(text, "      Hint: {hint}");
             let settings = verdict.hint.map(Hint::simulator_settings).unwrap_or_default();
             if !settings.is_empty() {
@@ -158,7 +160,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
                 );
             }
         }
-        if let Some(lesson) = verdict.lesson(demand).filter(|_| !is_met) {
+        if let Some(lesson) = verdict.lesson(requirement).filter(|_| !is_met) {
             let _ = writeln!(text, "      Lesson: {lesson}");
         }
     }
@@ -178,7 +180,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
     if examination.has_passed() {
         text += "\nFollow-up questions:\n";
         for (title, verdict) in examination.follow_ups() {
-            let answer = if verdict.state == DemandState::Met {
+            let answer = if verdict.state == RequirementState::Met {
                 "survives"
             } else {
                 "fails"
@@ -190,7 +192,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
 }
 
 fn as_json(examination: &Examination, plan: &Plan) -> Value {
-    let result = |title: &str, verdict: &DemandVerdict| {
+    let result = |title: &str, verdict: &RequirementVerdict| {
         let metrics = verdict.amounts.iter().map(|(flaw, amount)| {
             let seconds = || format_seconds(*amount).parse().unwrap_or_default();
             (
@@ -200,7 +202,7 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
         });
         json!({
             "title": title,
-            "passed": verdict.state == DemandState::Met,
+            "passed": verdict.state == RequirementState::Met,
             "sentence": verdict.sentence(),
             "runs": verdict.runs,
             "failed_runs": verdict.failed_runs,
@@ -209,16 +211,16 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
         })
     };
     let (challenge, cost) = (&examination.design.challenge, examination.design.cost());
-    let demands = challenge
-        .demands
+    let requirements = challenge
+        .requirements
         .iter()
         .zip(examination.verdicts())
-        .map(|(demand, verdict)| {
-            let mut result = result(&demand.title, &verdict);
+        .map(|(requirement, verdict)| {
+            let mut result = result(&requirement.title, &verdict);
             let hint = verdict
-                .hint_text(demand, &plan.scenario.glossary)
+                .hint_text(requirement, &plan.scenario.glossary)
                 .map(|hint| hint.to_string());
-            (result["hint"], result["lesson"]) = (json!(hint), json!(verdict.lesson(demand)));
+            (result["hint"], result["lesson"]) = (json!(hint), json!(verdict.lesson(requirement)));
             result
         });
     let objection =
@@ -227,7 +229,7 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
     json!({
         "challenge": plan.scenario.id,
         "passed": examination.has_passed(),
-        "demands": demands.collect::<Vec<_>>(),
+        "demands": requirements.collect::<Vec<_>>(),
         "objections": examination.objections.iter().flatten().map(objection).collect::<Vec<_>>(),
         "cost": {
             "total": cost.total,

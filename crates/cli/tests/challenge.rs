@@ -35,8 +35,8 @@ fn verdict(id: &str, design: &str) -> (Option<i32>, Value) {
 }
 
 fn passed(verdict: &Value) -> Vec<bool> {
-    let demands = verdict["demands"].as_array().unwrap().iter();
-    demands.map(|demand| demand["passed"] == true).collect()
+    let requirements = verdict["demands"].as_array().unwrap().iter();
+    requirements.map(|requirement| requirement["passed"] == true).collect()
 }
 
 fn saved(name: &str, text: &str) -> String {

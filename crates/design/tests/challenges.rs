@@ -1,7 +1,9 @@
 //! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
 
 use partitura_board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, HINTS, Hint, TestRun};
+use partitura_design::judge::{
+    Design, Examination, Examiner, HINTS, Hint, RequirementState, RequirementVerdict, TestRun,
+};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::challenge::{CHALLENGES, Challenge};
 use partitura_lesson::{BUILT_IN, Glossary, Scenario};
@@ -45,25 +47,29 @@ fn designs(id: &str, prefix: &str) -> Vec<(String, String, Plan)> {
 }
 
 /// Plays the runs of one demand until it fails.
-fn verdict_on(demand: usize, plan: &Plan) -> DemandVerdict {
+fn verdict_on(requirement: usize, plan: &Plan) -> RequirementVerdict {
     let design = Design::new(plan).unwrap();
     let challenge = design.challenge.clone();
     let (mut examiner, mut examination) = (Examiner::new(design.clone()), Examination::new(design));
     for &seed in &challenge.seeds {
-        for &fault_scenario in challenge.demands[demand].fault_scenarios() {
-            if examination.verdicts()[demand].state == DemandState::Open {
+        for &fault_scenario in challenge.requirements[requirement].fault_scenarios() {
+            if examination.verdicts()[requirement].state == RequirementState::Open {
                 examination.add(examiner.play(TestRun { seed, fault_scenario }).unwrap());
             }
         }
     }
-    examination.verdicts().swap_remove(demand)
+    examination.verdicts().swap_remove(requirement)
 }
 
 fn passing_designs_pass(id: &str) {
     let mut costs = Vec::new();
     for (name, _, plan) in designs(id, "pass-") {
         let examination = Examination::new(Design::new(&plan).unwrap()).play().unwrap();
-        let sentences: Vec<String> = examination.verdicts().iter().map(DemandVerdict::sentence).collect();
+        let sentences: Vec<String> = examination
+            .verdicts()
+            .iter()
+            .map(RequirementVerdict::sentence)
+            .collect();
         assert!(
             examination.is_good() && examination.is_over(),
             "{name}: {sentences:#?} {:?}",
@@ -116,17 +122,17 @@ fn apply(hint: Hint, values: &str, mut plan: Plan) -> Result<Plan, String> {
 }
 
 /// The line `# Verdict: …` is a part of the sentence. The values of `# Hint: …` follow its hint, which is returned.
-fn check_failure(demand: usize, text: &str, plan: Plan) -> Result<Option<Hint>, String> {
-    let verdict = verdict_on(demand, &plan);
-    if verdict.state != DemandState::Failed || !verdict.sentence().contains(line(text, "Verdict").unwrap()) {
+fn check_failure(requirement: usize, text: &str, plan: Plan) -> Result<Option<Hint>, String> {
+    let verdict = verdict_on(requirement, &plan);
+    if verdict.state != RequirementState::Failed || !verdict.sentence().contains(line(text, "Verdict").unwrap()) {
         return Err(verdict.sentence());
     }
     let hint = verdict.hint.ok_or("it has no hint")?;
     let Some(values) = line(text, "Hint") else {
         return Ok(None);
     };
-    match verdict_on(demand, &apply(hint, values, plan)?) {
-        mended if mended.state == DemandState::Met => Ok(Some(hint)),
+    match verdict_on(requirement, &apply(hint, values, plan)?) {
+        mended if mended.state == RequirementState::Met => Ok(Some(hint)),
         mended => Err(format!("after the hint {hint:?}: {}", mended.sentence())),
     }
 }
@@ -135,15 +141,15 @@ fn check_failure(demand: usize, text: &str, plan: Plan) -> Result<Option<Hint>, 
 fn each_demand_fails_for_its_reason_and_each_hint_makes_one_pass() {
     let (mut untried, mut problems): (BTreeSet<Hint>, _) = (HINTS.iter().map(|row| row.0).collect(), Vec::new());
     for (id, _) in CHALLENGES {
-        for demand in 0..Scenario::built_in(id).unwrap().challenge.unwrap().demands.len() {
-            let designs = designs(id, &format!("fail-{}-", demand + 1));
+        for requirement in 0..Scenario::built_in(id).unwrap().challenge.unwrap().requirements.len() {
+            let designs = designs(id, &format!("fail-{}-", requirement + 1));
             problems.extend(
                 designs
                     .is_empty()
-                    .then(|| format!("{id}: no design fails on demand {}", demand + 1)),
+                    .then(|| format!("{id}: no design fails on demand {}", requirement + 1)),
             );
             for (name, text, plan) in designs {
-                match check_failure(demand, &text, plan) {
+                match check_failure(requirement, &text, plan) {
                     Ok(tried) => untried.retain(|hint| Some(*hint) != tried),
                     Err(problem) => problems.push(format!("{id}/{name}: {problem}")),
                 }
@@ -228,9 +234,11 @@ challenges!(
 fn a_design_that_does_nothing_fails_each_demand_that_is_played() {
     for (id, _) in CHALLENGES {
         let plan = Plan::new(Rc::new(Scenario::built_in(id).unwrap()));
-        let demands = &plan.scenario.challenge.as_ref().unwrap().demands;
-        for demand in (0..demands.len()).filter(|demand| !demands[*demand].fault_scenarios().is_empty()) {
-            let sentence = verdict_on(demand, &plan).sentence();
+        let requirements = &plan.scenario.challenge.as_ref().unwrap().requirements;
+        for requirement in
+            (0..requirements.len()).filter(|requirement| !requirements[*requirement].fault_scenarios().is_empty())
+        {
+            let sentence = verdict_on(requirement, &plan).sentence();
             assert!(sentence.contains("no consumers write"), "{id}: {sentence}");
         }
     }

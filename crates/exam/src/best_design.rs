@@ -49,6 +49,6 @@ fn each_challenge_has_its_best_design() {
     for (id, _) in partitura_lesson::challenge::CHALLENGES {
         let design = best_design(id).unwrap();
         assert_eq!(design.cost().total, design.challenge.best_cost, "{id}");
-        assert_eq!(best_choices(id).count(), design.challenge.demands.len(), "{id}");
+        assert_eq!(best_choices(id).count(), design.challenge.requirements.len(), "{id}");
     }
 }

@@ -3,7 +3,7 @@
 use crate::hand_in::plain;
 use crate::is_challenge;
 use partitura_board::plan_with_design;
-use partitura_design::judge::{DemandVerdict, Design, Examination};
+use partitura_design::judge::{Design, Examination, RequirementVerdict};
 use partitura_engine::setup::Scope;
 use partitura_lesson::Scenario;
 use partitura_run::Plan;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DesignMarks {
     /// The verdict on each requirement of the challenge.
-    pub verdicts: Vec<DemandVerdict>,
+    pub verdicts: Vec<RequirementVerdict>,
     /// The titles of the objections: the risks of the design that a run has confirmed.
     pub objections: Vec<String>,
     /// The design's file with topic and group names replaced by indexes, so that a copied design is detected even with

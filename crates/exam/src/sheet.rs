@@ -1,7 +1,7 @@
 //! The grades of a class as a table: a row for each student, and a column for each question and requirement.
 
 use crate::{DesignMarks, Marking, is_challenge};
-use partitura_design::judge::DemandState;
+use partitura_design::judge::RequirementState;
 use partitura_format::{listed, listed_up_to};
 use partitura_lesson::challenge::Challenge;
 use partitura_lesson::{Scenario, Solution};
@@ -31,7 +31,7 @@ pub enum ColumnKind {
     /// The guesses at a question of a lesson.
     Question,
     /// A requirement of a challenge.
-    Demand,
+    Requirement,
     /// The objections to the designs for a challenge.
     Objections,
 }
@@ -185,14 +185,17 @@ impl MarkSheet {
 
     fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
         let played: Vec<_> = marking.hand_ins.iter().map(|one| marking.marks_of(one, part)).collect();
-        let titles = challenge.demands.iter().map(|demand| demand.title.as_str());
+        let titles = challenge
+            .requirements
+            .iter()
+            .map(|requirement| requirement.title.as_str());
         for (index, title) in titles.chain(["No objections"]).enumerate() {
             let marks = marking.hand_ins.iter().zip(&played).map(|(one, played)| match played {
                 Some(Ok(marks)) if index == marks.verdicts.len() => match listed(&marks.objections) {
                     objections if objections.is_empty() => Mark::Right,
                     objections => Mark::Wrong(objections),
                 },
-                Some(Ok(marks)) if marks.verdicts[index].state == DemandState::Met => Mark::Right,
+                Some(Ok(marks)) if marks.verdicts[index].state == RequirementState::Met => Mark::Right,
                 Some(Ok(marks)) => Mark::Failed(marks.clone()),
                 None if one.work.design(part).is_some() => Mark::Waiting,
                 None | Some(Err(_)) => Mark::Missing,
@@ -200,8 +203,8 @@ impl MarkSheet {
             self.columns.push(MarkColumn {
                 part,
                 index,
-                kind: if index < challenge.demands.len() {
-                    ColumnKind::Demand
+                kind: if index < challenge.requirements.len() {
+                    ColumnKind::Requirement
                 } else {
                     ColumnKind::Objections
                 },
@@ -235,16 +238,16 @@ impl MarkSheet {
     /// The headings of [`MarkSheet::totals`].
     #[must_use]
     pub fn total_titles(&self) -> [String; 2] {
-        let [questions, demands] = self.count(|_| true);
+        let [questions, requirements] = self.count(|_| true);
         [
             format!("Guesses made, of {questions}"),
-            format!("Demands met, of {demands}"),
+            format!("Demands met, of {requirements}"),
         ]
     }
 
     /// Returns the number of question columns and of requirement columns for which `counts` is true.
     fn count(&self, counts: impl Fn(&MarkColumn) -> bool) -> [usize; 2] {
-        [ColumnKind::Question, ColumnKind::Demand].map(|kind| {
+        [ColumnKind::Question, ColumnKind::Requirement].map(|kind| {
             self.columns
                 .iter()
                 .filter(|column| column.kind == kind && counts(column))
@@ -255,20 +258,22 @@ impl MarkSheet {
     /// Returns the table as CSV, with a byte order mark so that spreadsheets detect UTF-8.
     #[must_use]
     pub fn csv(&self) -> String {
-        let [guesses, demands] = self.total_titles();
-        let mut head = ["No.", "Name", &guesses, &demands, "Notes"].map(str::to_owned).to_vec();
+        let [guesses, requirements] = self.total_titles();
+        let mut head = ["No.", "Name", &guesses, &requirements, "Notes"]
+            .map(str::to_owned)
+            .to_vec();
         head.extend(
             self.columns
                 .iter()
                 .map(|column| format!("{}: {}", column.part, column.title)),
         );
         let rows = self.rows.iter().enumerate().map(|(row, MarkRow { name, notes })| {
-            let [guesses, demands] = self.totals(row).map(|total| total.to_string());
+            let [guesses, requirements] = self.totals(row).map(|total| total.to_string());
             let start = [
                 (row + 1).to_string(),
                 as_text(name),
                 guesses,
-                demands,
+                requirements,
                 as_text(&notes.join(" ")),
             ];
             start

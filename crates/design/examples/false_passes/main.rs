@@ -115,7 +115,7 @@ fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
         Arc::make_mut(&mut moved.challenge).fault_scenarios = at_random.collect();
         let (mut examiner, seed) = (Examiner::new(moved), 1_000 + random.below_u64(1_000_000));
         for (index, fault_scenario) in fault_scenarios.iter().enumerate() {
-            if !faults::has_fault(fault_scenario) || design.challenge.demands_on(index).next().is_none() {
+            if !faults::has_fault(fault_scenario) || design.challenge.requirements_on(index).next().is_none() {
                 continue;
             }
             // Some faults are impossible on a random node, such as a crash in a call that it never makes.

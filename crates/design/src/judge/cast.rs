@@ -93,7 +93,7 @@ impl Cast {
         let extension_us = match &step.action {
             FaultAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
             FaultAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
-                let is_demanded = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
+                let is_required = |index: &usize| design.challenge.fault_scenarios[*index].id == fault_scenario.id;
                 let is_end = |end: &&FaultStep| end.at_us > step.at_us && end.database == step.database;
                 let end_us = fault_scenario
                     .steps
@@ -101,7 +101,7 @@ impl Cast {
                     .find(is_end)
                     .map_or(fault_scenario.lasts_us, |end| end.at_us);
                 // Extend only the outages of requirements: a follow-up question is about an outage of an exact length.
-                let groups = groups.filter(|_| fault_scenarios(design, true).iter().any(is_demanded));
+                let groups = groups.filter(|_| fault_scenarios(design, true).iter().any(is_required));
                 groups
                     .filter_map(|group| longer_outage_us(group, end_us - step.at_us))
                     .max()

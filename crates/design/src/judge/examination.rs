@@ -1,6 +1,6 @@
 //! Schedules the runs that test a design, and collects their outcomes.
 
-use super::{DemandState, Design, Examiner, Objection, TestOutcome, TestRun};
+use super::{Design, Examiner, Objection, RequirementState, TestOutcome, TestRun};
 use tiny_sort::stable::sort_by_key;
 
 /// The test of one design against its challenge: the pending runs and the outcomes so far.
@@ -105,8 +105,8 @@ impl Examination {
         let mut examiner = Examiner::new(self.design.clone());
         for run in std::mem::take(&mut self.waiting) {
             let verdicts = self.verdicts();
-            let is_open = |(index, _): (usize, _)| verdicts[index].state == DemandState::Open;
-            if self.design.challenge.demands_on(run.fault_scenario).any(is_open) {
+            let is_open = |(index, _): (usize, _)| verdicts[index].state == RequirementState::Open;
+            if self.design.challenge.requirements_on(run.fault_scenario).any(is_open) {
                 self.add(examiner.play(run)?);
             }
         }
@@ -123,8 +123,8 @@ impl Examination {
     /// Returns the number of finished runs that test a requirement.
     #[must_use]
     pub fn played(&self) -> usize {
-        let is_for_demands = |outcome: &&TestOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
-        self.outcomes.iter().filter(is_for_demands).count()
+        let is_for_requirements = |outcome: &&TestOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
+        self.outcomes.iter().filter(is_for_requirements).count()
     }
 
     /// Whether the design has passed without an objection.
@@ -145,10 +145,10 @@ impl Examination {
     }
 }
 
-/// Returns the indexes of the fault scenarios that some requirement names, or, if `are_demanded` is false, of those
+/// Returns the indexes of the fault scenarios that some requirement names, or, if `are_required` is false, of those
 /// that none names.
-pub(super) fn fault_scenarios(design: &Design, are_demanded: bool) -> Vec<usize> {
+pub(super) fn fault_scenarios(design: &Design, are_required: bool) -> Vec<usize> {
     let indexes = 0..design.challenge.fault_scenarios.len();
-    let is_wanted = |index: &usize| design.challenge.demands_on(*index).next().is_some() == are_demanded;
+    let is_wanted = |index: &usize| design.challenge.requirements_on(*index).next().is_some() == are_required;
     indexes.filter(is_wanted).collect()
 }

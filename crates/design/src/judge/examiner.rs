@@ -105,9 +105,9 @@ impl Examiner {
             arrivals,
             until_us: challenge.healthy_until_us + fault_scenario.lasts_us,
         };
-        let demands = challenge.demands_on(run.fault_scenario);
-        let findings =
-            demands.map(|(index, demand)| played.finding(Some(index), |one| demand.limits_for(one).cloned()));
+        let requirements = challenge.requirements_on(run.fault_scenario);
+        let findings = requirements
+            .map(|(index, requirement)| played.finding(Some(index), |one| requirement.limits_for(one).cloned()));
         let mut findings: Vec<Finding> = findings.collect();
         if findings.is_empty() {
             findings.push(played.finding(None, |one| {
@@ -137,7 +137,7 @@ struct FinishedRun<'a> {
 impl FinishedRun<'_> {
     /// Checks the run against one requirement. `limits_for` returns the limits for the database at an index, if it has
     /// any.
-    fn finding(&self, demand: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
+    fn finding(&self, requirement: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
         let (mut amounts, mut excesses) = (FlawLimits::new(), Vec::new());
         let can_be = |(flaw, _): &(Flaw, u64)| *flaw != Flaw::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
@@ -149,7 +149,7 @@ impl FinishedRun<'_> {
         }
         let worst = excesses.into_iter().min();
         Finding {
-            demand,
+            demand: requirement,
             amounts: amounts.into_iter().collect(),
             failure: worst.map(|(flaw, _, database, limit)| self.report(database, flaw, limit)),
         }

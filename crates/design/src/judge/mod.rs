@@ -38,8 +38,8 @@ pub use follow_up::FollowUp;
 pub use hint::{Cause, HINTS, Hint};
 pub use partitura_advisor::Objection;
 pub use replay::Replay;
-pub use terms::{demand_terms, given_terms};
-pub use verdict::{DemandState, DemandVerdict, flaw_metric};
+pub use terms::{given_terms, requirement_terms};
+pub use verdict::{RequirementState, RequirementVerdict, flaw_metric};
 
 use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;

@@ -34,7 +34,7 @@ impl Replay {
     pub(super) fn new(challenge: &Challenge, outcome: &TestOutcome, finding: &Finding) -> Self {
         Self {
             title: challenge.fault_scenarios[outcome.run.fault_scenario].title.clone(),
-            demand: finding.demand.map(|index| challenge.demands[index].title.clone()),
+            demand: finding.demand.map(|index| challenge.requirements[index].title.clone()),
             from_us: challenge.healthy_until_us - LEAD_US,
             report: finding.failure.clone(),
             seed: outcome.run.seed,

@@ -2,17 +2,17 @@
 
 use super::dollars;
 use partitura_format::{capitalised, grouped, time_exact};
-use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
+use partitura_lesson::challenge::{Challenge, Flaw, Requirement, RequirementTest};
 
 /// Describes the fault scenarios and limits of a requirement: `One ad goes viral. None missing, at most 3 s late.` For
 /// a cost requirement, lists the prices.
 #[must_use]
-pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
-    let DemandTest::Played {
+pub fn requirement_terms(challenge: &Challenge, requirement: &Requirement) -> String {
+    let RequirementTest::Played {
         fault_scenarios,
         limits,
         ..
-    } = &demand.test
+    } = &requirement.test
     else {
         let prices = challenge.prices;
         let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);

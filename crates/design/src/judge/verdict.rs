@@ -4,14 +4,14 @@ use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
 use partitura_engine::trace::{DeliveryOutcome, OutcomeCounts};
 use partitura_format::{counted, grouped, listed, time_down, time_exact};
-use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw, FlawLimits};
+use partitura_lesson::challenge::{Challenge, Flaw, FlawLimits, Requirement, RequirementTest};
 use partitura_lesson::{Glossary, Span, Text};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// Whether a design meets a requirement of its challenge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum DemandState {
+pub enum RequirementState {
     /// Some runs are still pending, and none has failed so far.
     Open,
     /// The requirement holds in all its runs.
@@ -23,8 +23,8 @@ pub enum DemandState {
 /// The result of the test runs for one requirement, or for one follow-up question.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)] // Plain data.
-pub struct DemandVerdict {
-    pub state: DemandState,
+pub struct RequirementVerdict {
+    pub state: RequirementState,
     /// The start of the verdict's sentence, with the metric that failed: `14 s late`. Empty unless the requirement has
     /// failed.
     #[serde(rename = "figure")]
@@ -45,7 +45,7 @@ pub struct DemandVerdict {
     pub replay: Option<Replay>,
 }
 
-impl DemandVerdict {
+impl RequirementVerdict {
     /// Returns the verdict as one sentence: `metric` followed by `rest`.
     #[must_use]
     pub fn sentence(&self) -> String {
@@ -55,19 +55,24 @@ impl DemandVerdict {
     /// Returns the hint for the cause with its trade-off, and then the hint of the requirement's author. `None` if the
     /// requirement has not failed, or has no hint.
     #[must_use]
-    pub fn hint_text(&self, demand: &Demand, glossary: &Glossary) -> Option<Text> {
+    pub fn hint_text(&self, requirement: &Requirement, glossary: &Glossary) -> Option<Text> {
         let own = self.hint.map(|hint| match hint.remedy() {
             Some(remedy) => glossary.text(&format!("{} Trade-off: {}", hint.text(), remedy.trade_off())),
             None => glossary.text(hint.text()),
         });
-        let parts: Vec<_> = own.into_iter().chain(demand.hint.clone()).map(|text| text.0).collect();
-        (self.state == DemandState::Failed && !parts.is_empty()).then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
+        let parts: Vec<_> = own
+            .into_iter()
+            .chain(requirement.hint.clone())
+            .map(|text| text.0)
+            .collect();
+        (self.state == RequirementState::Failed && !parts.is_empty())
+            .then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
     }
 
     /// Returns the id of the lesson to recommend: the requirement's own, or else the hint's.
     #[must_use]
-    pub fn lesson(&self, demand: &Demand) -> Option<&'static str> {
-        demand.lesson.or(self.hint.map(Hint::lesson))
+    pub fn lesson(&self, requirement: &Requirement) -> Option<&'static str> {
+        requirement.lesson.or(self.hint.map(Hint::lesson))
     }
 }
 
@@ -89,11 +94,11 @@ pub fn flaw_metric(report: &FlawReport, amount: u64) -> (&'static str, String) {
 impl Examination {
     /// Returns the verdict on each requirement, based on the runs played so far.
     #[must_use]
-    pub fn verdicts(&self) -> Vec<DemandVerdict> {
-        let demands = self.design.challenge.demands.iter().enumerate();
-        let verdicts = demands.map(|(index, demand)| match &demand.test {
-            DemandTest::Cost(most) => self.on_cost(*most),
-            DemandTest::Played { fault_scenarios, .. } => {
+    pub fn verdicts(&self) -> Vec<RequirementVerdict> {
+        let requirements = self.design.challenge.requirements.iter().enumerate();
+        let verdicts = requirements.map(|(index, requirement)| match &requirement.test {
+            RequirementTest::Cost(most) => self.on_cost(*most),
+            RequirementTest::Played { fault_scenarios, .. } => {
                 let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(index);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
                 on_runs(
@@ -109,13 +114,13 @@ impl Examination {
     /// Whether all runs have been played and all requirements are met.
     #[must_use]
     pub fn has_passed(&self) -> bool {
-        self.played() == self.runs() && self.verdicts().iter().all(|one| one.state == DemandState::Met)
+        self.played() == self.runs() && self.verdicts().iter().all(|one| one.state == RequirementState::Met)
     }
 
     /// Returns the title and verdict of each follow-up question played so far. They are judged by the most permissive
     /// limits that the requirements set for each database.
     #[must_use]
-    pub fn follow_ups(&self) -> Vec<(&str, DemandVerdict)> {
+    pub fn follow_ups(&self) -> Vec<(&str, RequirementVerdict)> {
         let challenge = &self.design.challenge;
         let findings = self.findings().filter(|(_, finding)| finding.demand.is_none());
         let verdicts = findings.map(|own| {
@@ -130,31 +135,35 @@ impl Examination {
         outcomes.flat_map(|outcome| outcome.findings.iter().map(move |finding| (outcome, finding)))
     }
 
-    fn on_cost(&self, most: u64) -> DemandVerdict {
+    fn on_cost(&self, most: u64) -> RequirementVerdict {
         let cost = self.design.cost();
         let (total, parts) = (dollars(cost.total), cost.parts());
         let (state, metric, rest) = match cost.total <= most {
-            true => (DemandState::Met, String::new(), format!("{total} for {parts}.")),
+            true => (RequirementState::Met, String::new(), format!("{total} for {parts}.")),
             false => (
-                DemandState::Failed,
+                RequirementState::Failed,
                 total,
                 format!(", {} allowed: it has {parts}.", dollars(most)),
             ),
         };
-        DemandVerdict {
+        RequirementVerdict {
             state,
             metric,
             rest,
             runs: 0,
             failed_runs: 0,
             amounts: FlawLimits::new(),
-            hint: (state == DemandState::Failed).then_some(Hint::Cheaper),
+            hint: (state == RequirementState::Failed).then_some(Hint::Cheaper),
             replay: None,
         }
     }
 }
 
-pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted: usize) -> DemandVerdict {
+pub(super) fn on_runs(
+    challenge: &Challenge,
+    findings: &[(&TestOutcome, &Finding)],
+    wanted: usize,
+) -> RequirementVerdict {
     let mut amounts = FlawLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
         let most = amounts.entry(*flaw).or_default();
@@ -172,17 +181,17 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
                 _ => format!(" (in {failed_runs} of {})", counted(runs as u64, "run")),
             };
             let rest = format!("{}{share}: {}.", allowed(report), report.cause.words);
-            (DemandState::Failed, metric(challenge, report), rest)
+            (RequirementState::Failed, metric(challenge, report), rest)
         }
         None if runs < wanted => (
-            DemandState::Open,
+            RequirementState::Open,
             String::new(),
             format!("{runs} of {wanted} runs are played."),
         ),
-        None => (DemandState::Met, String::new(), met(challenge, &amounts, runs)),
+        None => (RequirementState::Met, String::new(), met(challenge, &amounts, runs)),
     };
     let replay = worst.map(|((outcome, finding), _)| Replay::new(challenge, outcome, finding));
-    DemandVerdict {
+    RequirementVerdict {
         state,
         metric,
         rest,

@@ -109,7 +109,7 @@ impl Schema {
 impl Compatibility {
     /// Returns the requirements of this compatibility level, as pairs of a reader schema and a writer schema whose
     /// records it must be able to read.
-    pub fn demands(self, latest: Schema, new: Schema) -> impl Iterator<Item = (Schema, Schema)> {
+    pub fn requirements(self, latest: Schema, new: Schema) -> impl Iterator<Item = (Schema, Schema)> {
         let backward = matches!(self, Self::Backward | Self::Full).then_some((new, latest));
         let forward = matches!(self, Self::Forward | Self::Full).then_some((latest, new));
         backward.into_iter().chain(forward)
@@ -117,7 +117,8 @@ impl Compatibility {
 
     /// Whether the new schema may follow the latest one.
     pub fn allows(self, latest: Schema, new: Schema) -> bool {
-        self.demands(latest, new).all(|(reader, writer)| reader.reads(writer))
+        self.requirements(latest, new)
+            .all(|(reader, writer)| reader.reads(writer))
     }
 }
 

@@ -147,9 +147,9 @@ impl MockInterview {
     }
 
     /// Records that the hint for the requirement at this index was opened. Opening it again does not count.
-    pub fn note_hint(&mut self, demand: usize) {
-        if !self.hints.contains(&demand) {
-            self.hints.push(demand);
+    pub fn note_hint(&mut self, requirement: usize) {
+        if !self.hints.contains(&requirement) {
+            self.hints.push(requirement);
         }
     }
 

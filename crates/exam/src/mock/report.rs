@@ -2,9 +2,9 @@
 
 use super::rubric::Performance;
 use crate::{Clarification, Estimate, MockInterview, MockRuns};
-use partitura_design::judge::DemandState;
+use partitura_design::judge::RequirementState;
 use partitura_format::{counted, listed};
-use partitura_lesson::challenge::{Challenge, Demand};
+use partitura_lesson::challenge::{Challenge, Requirement};
 use partitura_lesson::practice::{COMMON, Level, QuestionBank};
 use partitura_lesson::{ListedLesson, Scenario};
 use std::cmp::Reverse;
@@ -41,24 +41,24 @@ impl MockReport {
         let challenge = Scenario::built_in(&interview.challenge)?.challenge?;
         let unasked = unasked(interview, &challenge);
         let estimate = Vec::from_iter(estimate(interview));
-        let demands = demands(&challenge, runs);
+        let requirements = requirement_lines(&challenge, runs);
         let follow_ups = follow_ups(interview, runs);
         let questions = questions(interview, bank);
         let right = |lines: &[ReportLine]| lines.iter().filter(|line| line.mistake.is_none()).count();
         let score = |lines: &[ReportLine]| format!("{} of {}", right(lines), lines.len());
-        let all = challenge.demands.len();
+        let all = challenge.requirements.len();
         let performance = Performance {
             unasked: unasked.len(),
             is_estimate_right: right(&estimate) > 0,
             first_failures: runs.first_test.iter().filter(|is_met| !**is_met).count(),
-            last_failures: all - right(&demands),
+            last_failures: all - right(&requirements),
             objections: runs.marks.objections.len(),
             hints: interview.hints.len(),
             right_follow_ups: right(&follow_ups),
         };
         let design = (
-            format!("Design: {} demands met", score(&demands)),
-            [effort(interview, &challenge, runs), demands, objections(runs)].concat(),
+            format!("Design: {} demands met", score(&requirements)),
+            [effort(interview, &challenge, runs), requirements, objections(runs)].concat(),
         );
         let ticks = (
             format!("Your own ticks, which do not count: {}", score(&questions)),
@@ -122,19 +122,19 @@ fn listed_id(id: Option<&str>) -> Option<&'static str> {
 
 /// Returns a report line for each requirement that none of the candidate's questions uncovered.
 fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> {
-    let line = |demand: &Demand| {
-        let uncovers = |question: &Clarification| question.uncovers(demand, challenge);
+    let line = |requirement: &Requirement| {
+        let uncovers = |question: &Clarification| question.uncovers(requirement, challenge);
         if interview.clarifications.iter().any(uncovers) {
             return None;
         }
         let question = Clarification::ALL.into_iter().rfind(uncovers)?.question(challenge);
         Some(ReportLine {
-            title: demand.title.clone(),
+            title: requirement.title.clone(),
             mistake: Some(format!("You never asked: “{question}”")),
             lesson: None,
         })
     };
-    challenge.demands.iter().filter_map(line).collect()
+    challenge.requirements.iter().filter_map(line).collect()
 }
 
 fn estimate(interview: &MockInterview) -> Option<ReportLine> {
@@ -154,14 +154,21 @@ fn estimate(interview: &MockInterview) -> Option<ReportLine> {
 /// Returns the report lines on the result of the first test and on the hints used.
 fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
     let titles = |has: &dyn Fn(usize) -> bool| {
-        let demands = challenge.demands.iter().enumerate().filter(|(index, _)| has(*index));
-        Some(listed(demands.map(|(_, demand)| format!("“{}”", demand.title)))).filter(|titles| !titles.is_empty())
+        let requirements = challenge
+            .requirements
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| has(*index));
+        Some(listed(
+            requirements.map(|(_, requirement)| format!("“{}”", requirement.title)),
+        ))
+        .filter(|titles| !titles.is_empty())
     };
     let met = runs.first_test.iter().filter(|is_met| **is_met).count();
     let first_test = ReportLine {
         title: format!(
             "The first test met {met} of {}. You ran {}",
-            challenge.demands.len(),
+            challenge.requirements.len(),
             counted(interview.tests.into(), "test")
         ),
         mistake: titles(&|index| runs.first_test.get(index) == Some(&false))
@@ -183,12 +190,12 @@ fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> 
     }
 }
 
-fn demands(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
-    let demands = challenge.demands.iter().zip(&runs.marks.verdicts);
-    let lines = demands.map(|(demand, verdict)| ReportLine {
-        title: demand.title.clone(),
-        mistake: (verdict.state != DemandState::Met).then(|| verdict.sentence()),
-        lesson: verdict.lesson(demand),
+fn requirement_lines(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
+    let requirements = challenge.requirements.iter().zip(&runs.marks.verdicts);
+    let lines = requirements.map(|(requirement, verdict)| ReportLine {
+        title: requirement.title.clone(),
+        mistake: (verdict.state != RequirementState::Met).then(|| verdict.sentence()),
+        lesson: verdict.lesson(requirement),
     });
     lines.collect()
 }

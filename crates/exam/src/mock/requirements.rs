@@ -1,10 +1,10 @@
 //! The first part of a mock interview. The task starts short, and the candidate's questions uncover its requirements.
 
 use crate::plan_of;
-use partitura_design::judge::{Design, demand_terms};
+use partitura_design::judge::{Design, requirement_terms};
 use partitura_engine::setup::Setting;
 use partitura_format::{grouped, joined};
-use partitura_lesson::challenge::{Challenge, Demand, DemandTest, FaultAction, FaultScenario, Flaw};
+use partitura_lesson::challenge::{Challenge, FaultAction, FaultScenario, Flaw, Requirement, RequirementTest};
 use serde::{Deserialize, Serialize};
 
 partitura_format::table! {
@@ -52,12 +52,12 @@ impl Clarification {
 
     /// Whether the answer to this question reveals the requirement.
     #[must_use]
-    pub fn uncovers(self, demand: &Demand, challenge: &Challenge) -> bool {
-        let DemandTest::Played {
+    pub fn uncovers(self, requirement: &Requirement, challenge: &Challenge) -> bool {
+        let RequirementTest::Played {
             fault_scenarios,
             limits,
             ..
-        } = &demand.test
+        } = &requirement.test
         else {
             return self == Self::Budget;
         };
@@ -95,12 +95,12 @@ impl Clarification {
             return Vec::new();
         };
         let challenge = &design.challenge;
-        let demands = challenge
-            .demands
+        let requirements = challenge
+            .requirements
             .iter()
-            .filter(|demand| self.uncovers(demand, challenge));
-        let mut answer: Vec<_> = demands
-            .map(|demand| (demand.title.clone(), demand_terms(challenge, demand)))
+            .filter(|requirement| self.uncovers(requirement, challenge));
+        let mut answer: Vec<_> = requirements
+            .map(|requirement| (requirement.title.clone(), requirement_terms(challenge, requirement)))
             .collect();
         if answer.is_empty() {
             answer.push((self.row()[1].to_owned(), String::new()));

@@ -1,7 +1,7 @@
 //! Simulates and evaluates the designs of a mock interview.
 
 use crate::{DesignMarks, MockInterview, best_design, plan_of};
-use partitura_design::judge::{DemandState, Design, FollowUp};
+use partitura_design::judge::{Design, FollowUp, RequirementState};
 use serde::{Deserialize, Serialize};
 
 /// The inputs for the simulation runs of a mock interview: the challenge, the designs and the seed.
@@ -52,7 +52,8 @@ impl MockRuns {
             design: file,
             ..
         } = submission;
-        let met = |marks: &DesignMarks| Vec::from_iter(marks.verdicts.iter().map(|one| one.state == DemandState::Met));
+        let met =
+            |marks: &DesignMarks| Vec::from_iter(marks.verdicts.iter().map(|one| one.state == RequirementState::Met));
         let marks = DesignMarks::new(challenge, file)?;
         let first_test = match &submission.first_design {
             Some(first) if first != file => met(&DesignMarks::new(challenge, first)?),

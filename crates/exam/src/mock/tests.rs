@@ -44,10 +44,10 @@ fn the_questions_that_a_candidate_has_time_for_can_uncover_each_demand() {
     let mut useful = Vec::new();
     for (id, _) in CHALLENGES {
         let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
-        for demand in &challenge.demands {
-            let uncovers = |question: &Clarification| question.uncovers(demand, &challenge);
-            let question = Clarification::ALL.into_iter().find(uncovers).expect(&demand.title);
-            assert!(question.answer(id).iter().any(|(title, _)| *title == demand.title));
+        for requirement in &challenge.requirements {
+            let uncovers = |question: &Clarification| question.uncovers(requirement, &challenge);
+            let question = Clarification::ALL.into_iter().find(uncovers).expect(&requirement.title);
+            assert!(question.answer(id).iter().any(|(title, _)| *title == requirement.title));
             useful.extend(Clarification::ALL.into_iter().filter(uncovers));
         }
     }
@@ -124,9 +124,9 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     let challenge = Scenario::built_in("payments").unwrap().challenge.unwrap();
     for question in Clarification::ALL {
         if challenge
-            .demands
+            .requirements
             .iter()
-            .any(|demand| question.uncovers(demand, &challenge))
+            .any(|requirement| question.uncovers(requirement, &challenge))
         {
             strong.ask(question);
         }
@@ -154,7 +154,7 @@ fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
     let mut lucky = strong.clone();
     lucky.note_test(String::new());
     lucky.note_test(GOOD.to_owned());
-    (0..4).for_each(|demand| lucky.note_hint(demand));
+    (0..4).for_each(|requirement| lucky.note_hint(requirement));
     let report = MockReport::new(&lucky, &MockRuns::new(&Submission::new(&lucky)).unwrap(), &bank).unwrap();
     assert_eq!(report.level, Some(Level::Junior));
     assert_eq!(

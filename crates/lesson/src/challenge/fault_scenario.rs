@@ -1,6 +1,6 @@
 //! A fault scenario of a challenge. It is written before the design is known, so it names roles instead of nodes.
 
-use super::demand::index_of;
+use super::requirement::index_of;
 use crate::file::error::FieldResult;
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::{Table, Value};

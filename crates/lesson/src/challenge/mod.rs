@@ -5,20 +5,20 @@
 //! plays it.
 
 mod built_in;
-mod demand;
 mod design_file;
 mod fault_scenario;
 mod given;
 mod read;
+mod requirement;
 #[cfg(test)]
 mod tests;
 
 pub use built_in::CHALLENGES;
 pub(crate) use built_in::built_in;
-pub use demand::{Demand, DemandTest, Flaw, FlawLimits};
 pub use design_file::challenge_of_design;
 pub use fault_scenario::{BROKEN_KEY, FaultAction, FaultRole, FaultScenario, FaultStep};
 pub(crate) use read::read;
+pub use requirement::{Flaw, FlawLimits, Requirement, RequirementTest};
 
 use crate::practice::Level;
 use partitura_engine::base::Micros;
@@ -50,7 +50,7 @@ pub struct Challenge {
     /// The fault scenarios. One that no requirement names is a follow-up question for a design that passes.
     pub fault_scenarios: Vec<FaultScenario>,
     /// The four to eight requirements that a design must meet.
-    pub demands: Vec<Demand>,
+    pub requirements: Vec<Requirement>,
     /// The first topic of the file. Its producers and their workload stay as they are.
     source: TopicSetup,
 }
@@ -108,9 +108,9 @@ impl Challenge {
     }
 
     /// Returns the requirements that a fault scenario tests, with their indexes.
-    pub fn demands_on(&self, fault_scenario: usize) -> impl Iterator<Item = (usize, &Demand)> {
-        let all = self.demands.iter().enumerate();
-        all.filter(move |(_, demand)| demand.fault_scenarios().contains(&fault_scenario))
+    pub fn requirements_on(&self, fault_scenario: usize) -> impl Iterator<Item = (usize, &Requirement)> {
+        let all = self.requirements.iter().enumerate();
+        all.filter(move |(_, requirement)| requirement.fault_scenarios().contains(&fault_scenario))
     }
 
     /// Returns the most permissive limit of each kind of violation, over all requirements on the database with index
@@ -119,12 +119,12 @@ impl Challenge {
     #[must_use]
     pub fn laxest_limits(&self, database: usize, in_outage: bool) -> FlawLimits {
         let mut laxest = FlawLimits::new();
-        for demand in &self.demands {
-            let is_for_outage = demand
+        for requirement in &self.requirements {
+            let is_for_outage = requirement
                 .fault_scenarios()
                 .iter()
                 .all(|index| self.fault_scenarios[*index].takes_down(database));
-            for (flaw, limit) in demand.limits_for(database).into_iter().flatten() {
+            for (flaw, limit) in requirement.limits_for(database).into_iter().flatten() {
                 let is_meant = in_outage || !is_for_outage;
                 if *flaw != Flaw::Late || is_meant && !in_outage {
                     let known = laxest.entry(*flaw).or_default();

@@ -1,6 +1,6 @@
 //! Reads the table `[challenge]`.
 
-use super::demand::{self, Names};
+use super::requirement::{self, Names};
 use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, fault_scenario};
 use crate::Glossary;
 use crate::file::error::FieldResult;
@@ -50,13 +50,13 @@ pub(crate) fn read(
         _ => Err(healthy.error("healthy must be 1 to 60 seconds".to_owned())),
     });
 
-    let [databases, fault_scenarios, demands] = [
+    let [databases, fault_scenarios, requirements] = [
         ("database", "a database", 1..=4),
         ("trouble", "a trouble", 1..=12),
         ("demand", "a demand", 4..=8),
     ]
     .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
-    let (databases, fault_scenarios, demands) = (databases?, fault_scenarios?, demands?);
+    let (databases, fault_scenarios, requirements) = (databases?, fault_scenarios?, requirements?);
     let names = Names {
         fault_scenarios: &names_in(&fault_scenarios, "id", faults),
         databases: &names_in(&databases, "name", faults),
@@ -65,7 +65,9 @@ pub(crate) fn read(
     let fault_scenarios = faults.each(fault_scenarios, |one, faults| {
         fault_scenario::read(one, names.databases, setup, faults)
     });
-    let demands = faults.each(demands, |one, faults| demand::read(one, &names, glossary, faults));
+    let requirements = faults.each(requirements, |one, faults| {
+        requirement::read(one, &names, glossary, faults)
+    });
     let challenge = Challenge {
         level: level?,
         record: record?,
@@ -78,13 +80,13 @@ pub(crate) fn read(
         healthy_until_us: healthy_until_us?,
         databases: databases?,
         fault_scenarios: fault_scenarios?,
-        demands: demands?,
+        requirements: requirements?,
         source: source?,
     };
     if challenge
-        .demands
+        .requirements
         .iter()
-        .all(|demand| demand.fault_scenarios().is_empty())
+        .all(|requirement| requirement.fault_scenarios().is_empty())
     {
         let message = "a challenge needs a demand with troubles, or a design that does nothing would pass";
         return Err(faults.add(value.name_error(message.to_owned())));

@@ -36,11 +36,11 @@ fn each_database_has_an_outage_among_the_demands() {
     for (id, _) in CHALLENGES {
         let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
         for index in 0..challenge.databases.len() {
-            let demands = challenge
-                .demands
+            let requirements = challenge
+                .requirements
                 .iter()
-                .filter(|demand| demand.limits_for(index).is_some());
-            let mut fault_scenarios = demands.flat_map(Demand::fault_scenarios);
+                .filter(|requirement| requirement.limits_for(index).is_some());
+            let mut fault_scenarios = requirements.flat_map(Requirement::fault_scenarios);
             assert!(
                 fault_scenarios.any(|one| challenge.fault_scenarios[*one].takes_down(index)),
                 "{id}, database {index}"

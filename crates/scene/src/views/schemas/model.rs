@@ -102,8 +102,13 @@ impl<'r> Model<'r> {
             None if self.requests.is_refused => self.versions,
             None => return None,
         };
-        let demands = self.topic.setup().systems.compatibility.demands(*before.last()?, new);
-        demands.min_by_key(|(reader, writer)| reader.reads(*writer))
+        let checks = self
+            .topic
+            .setup()
+            .systems
+            .compatibility
+            .requirements(*before.last()?, new);
+        checks.min_by_key(|(reader, writer)| reader.reads(*writer))
     }
 }
 

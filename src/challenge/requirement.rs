@@ -6,26 +6,26 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use partitura_design::judge::{DemandState, DemandVerdict, demand_terms};
-use partitura_lesson::challenge::Demand;
+use partitura_design::judge::{RequirementState, RequirementVerdict, requirement_terms};
+use partitura_lesson::challenge::Requirement;
 use partitura_lesson::question_of;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct DemandRowProps {
+pub(super) struct RequirementRowProps {
     /// The index of the requirement in the challenge.
     pub index: usize,
-    pub demand: Demand,
+    pub requirement: Requirement,
     /// The verdict on the requirement; `None` before the first test.
-    pub verdict: Option<DemandVerdict>,
+    pub verdict: Option<RequirementVerdict>,
     /// Whether the verdict is on an earlier design.
     pub is_stale: bool,
 }
 
 #[partitura_component::component]
-pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
+pub(super) fn RequirementRow(props: &RequirementRowProps) -> Html {
     let (context, has_hint) = (use_run(Pace::Still), use_state_eq(|| false));
-    let (page, demand) = (context.read(), &props.demand);
+    let (page, requirement) = (context.read(), &props.requirement);
     let scenario = page.playback.run().scenario();
     let Some(challenge) = &scenario.challenge else {
         return Html::default();
@@ -33,11 +33,11 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
     let verdict = props
         .verdict
         .as_ref()
-        .filter(|verdict| verdict.state != DemandState::Open);
+        .filter(|verdict| verdict.state != RequirementState::Open);
     let (state, icon, word) = match verdict.map(|verdict| verdict.state) {
-        Some(DemandState::Met) => ("met", Some(Icon::Check), "Met: "),
-        Some(DemandState::Failed) => ("failed", Some(Icon::Close), "Not met: "),
-        Some(DemandState::Open) | None => ("open", None, ""),
+        Some(RequirementState::Met) => ("met", Some(Icon::Check), "Met: "),
+        Some(RequirementState::Failed) => ("failed", Some(Icon::Close), "Not met: "),
+        Some(RequirementState::Open) | None => ("open", None, ""),
     };
     let toggle = {
         let (has_hint, index) = (has_hint.clone(), props.index);
@@ -52,30 +52,30 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
         .and_then(|verdict| verdict.replay.as_ref())
         .filter(|_| !props.is_stale);
     let watch = replay.map(|replay| watch_button(&context, replay));
-    let hint = verdict.and_then(|verdict| verdict.hint_text(demand, &scenario.glossary));
+    let hint = verdict.and_then(|verdict| verdict.hint_text(requirement, &scenario.glossary));
     let is_failed = state == "failed";
     html! {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
             data-testid={format!("demand-{}", props.index + 1)}>
             <i aria-hidden="true">{ icon.map(sign) }</i>
             <details open={state != "met"}>
-                <summary><h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4></summary>
+                <summary><h4><span class="visually-hidden">{ word }</span>{ &requirement.title }</h4></summary>
                 <p>
                     if let Some(verdict) = verdict {
                         <b>{ &verdict.metric }</b>{ &verdict.rest }
                     } else {
-                        { demand_terms(challenge, demand) }
+                        { requirement_terms(challenge, requirement) }
                     }
                 </p>
             </details>
             if is_failed {
-                <p class="demand-terms">{ demand_terms(challenge, demand) }</p>
+                <p class="demand-terms">{ requirement_terms(challenge, requirement) }</p>
                 <p class="demand-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
             }
             if let Some(hint) = hint.filter(|_| *has_hint) {
                 <p class="demand-hint" data-testid="hint-text">
                     { prose(&hint, &scenario.glossary) }
-                    if let Some(id) = verdict.and_then(|verdict| verdict.lesson(demand)) {
+                    if let Some(id) = verdict.and_then(|verdict| verdict.lesson(requirement)) {
                         { " Lesson: " }
                         // In another tab, so that the design stays open.
                         <a href={format!("#v1;scenario={id}")} target="_blank">{ question_of(id) }</a>

@@ -56,11 +56,11 @@ pub type FlawLimits = BTreeMap<Flaw, u64>;
 
 /// A requirement that a design must meet to pass a challenge.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Demand {
+pub struct Requirement {
     /// The requirement as a statement about the design: `Loses no click when a broker dies`.
     pub title: String,
     /// How the requirement is tested.
-    pub test: DemandTest,
+    pub test: RequirementTest,
     /// Text that the challenge's author adds to the hint of a verdict.
     pub hint: Option<Text>,
     /// The id of a built-in lesson to recommend instead of the one that the verdict would choose.
@@ -69,7 +69,7 @@ pub struct Demand {
 
 /// How a requirement is tested.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum DemandTest {
+pub enum RequirementTest {
     /// The design must cost at most this many dollars a month.
     Cost(u64),
     /// The limits must hold in every run of the listed fault scenarios.
@@ -84,13 +84,13 @@ pub enum DemandTest {
     },
 }
 
-impl Demand {
+impl Requirement {
     /// Returns the indexes of the fault scenarios that test the requirement.
     #[must_use]
     pub fn fault_scenarios(&self) -> &[usize] {
         match &self.test {
-            DemandTest::Cost(_) => &[],
-            DemandTest::Played { fault_scenarios, .. } => fault_scenarios,
+            RequirementTest::Cost(_) => &[],
+            RequirementTest::Played { fault_scenarios, .. } => fault_scenarios,
         }
     }
 
@@ -98,7 +98,7 @@ impl Demand {
     #[must_use]
     pub fn limits_for(&self, index: usize) -> Option<&FlawLimits> {
         match &self.test {
-            DemandTest::Played { database, limits, .. } if database.is_none_or(|own| own == index) => Some(limits),
+            RequirementTest::Played { database, limits, .. } if database.is_none_or(|own| own == index) => Some(limits),
             _ => None,
         }
     }
@@ -110,7 +110,12 @@ pub(super) struct Names<'n> {
     pub(super) databases: &'n [&'n str],
 }
 
-pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults: &mut Faults) -> Result<Demand, Told> {
+pub(super) fn read(
+    mut table: Table,
+    names: &Names,
+    glossary: &Glossary,
+    faults: &mut Faults,
+) -> Result<Requirement, Told> {
     table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], faults);
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
     let hint = table
@@ -120,7 +125,7 @@ pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults:
     let lessons = BUILT_IN.map(|(id, _)| id);
     let lesson = table.read_if_there("lesson", faults, |lesson| index_of(lesson, "lesson", &lessons));
     let test = read_test(&table, names, faults);
-    Ok(Demand {
+    Ok(Requirement {
         title: title?,
         test: test?,
         hint: hint?,
@@ -128,7 +133,7 @@ pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults:
     })
 }
 
-fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<DemandTest, Told> {
+fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<RequirementTest, Told> {
     let mut at_most = table.read("at_most", faults, |value| value.table("at_most"))?;
     let known: Vec<&'static str> = Flaw::ALL.map(Flaw::name).into_iter().chain(["cost"]).collect();
     at_most.only(&known, faults);
@@ -137,7 +142,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
             let message = "a demand with cost is not played, so it has no troubles, database or other limits";
             return Err(faults.add(cost.name_error(message.to_owned())));
         }
-        return faults.take(cost.integer(1..=1_000_000_000)).map(DemandTest::Cost);
+        return faults.take(cost.integer(1..=1_000_000_000)).map(RequirementTest::Cost);
     }
     let fault_scenarios = table.read("troubles", faults, |value| match value.list()?.as_slice() {
         [] => Err(value.error("troubles must name at least one trouble".to_owned())),
@@ -155,7 +160,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
         });
         limits.extend(limit?.map(|limit| (flaw, limit)));
     }
-    Ok(DemandTest::Played {
+    Ok(RequirementTest::Played {
         fault_scenarios: fault_scenarios?,
         database: database?,
         limits,
