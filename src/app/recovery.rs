@@ -32,7 +32,7 @@ fn link(page: &PageState) -> Option<Link> {
     if layout.is_at_start || layout.is_editing || playback.run().is_live() {
         return None;
     }
-    if playback.is_lesson() && !playback.is_off_the_story() {
+    if playback.is_lesson() && !playback.has_left_lesson() {
         let step = playback.step().map(|_| playback.step_number());
         return Some(Link {
             origin: page.origin.clone(),

@@ -105,7 +105,7 @@ fn RiskCard(
                 <div>
                     <b>{ risk.rule.title }</b><strong>{ tag }</strong>
                     <small>{ risk.subjects(&report.cluster, &report.state) }</small>
-                    <p>{ risk.rule.story }</p>
+                    <p>{ risk.rule.fault_description }</p>
                     if let Some(verdict) = verdict {
                         <p>
                             { &verdict.text }{ " " }

@@ -148,12 +148,12 @@ pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Ht
         <div class="control-live" data-testid="control-live">
             <h2 data-testid="control-outcome">{ outcome }</h2>
             if !control.outcomes.is_empty() { <p>{ deed(control, playback) }</p> }
-            { back_to_story("quiet", on_intent) }
+            { back_to_lesson_button("quiet", on_intent) }
         </div>
     })
 }
 
-pub fn back_to_story(class: &'static str, on_intent: &Callback<Intent>) -> Html {
+pub fn back_to_lesson_button(class: &'static str, on_intent: &Callback<Intent>) -> Html {
     let back = button(class, "back-to-story").screen_only();
     back.on(on_intent.reform(|_| Intent::BackToLesson))
         .text("Back to the story")

@@ -23,7 +23,7 @@ pub fn GuessRecorder() -> Html {
 /// Returns the guesses that have a verdict. Empty unless a built-in lesson runs as written.
 fn judged(page: &PageState) -> Vec<JudgedGuess> {
     let playback = &page.playback;
-    let is_as_written = page.origin.is_none() && !playback.is_off_the_story();
+    let is_as_written = page.origin.is_none() && !playback.has_left_lesson();
     let guesses = playback.guesses().filter(|_| is_as_written).filter_map(|(guess, ask)| {
         let verdict = guess.verdict(ask)?;
         let (answer, why) = verdict.solution?;

@@ -61,7 +61,7 @@ fn view(shown: &Shown) -> Html {
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
             <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text" aria-live="polite">
-                if playback.is_off_the_story() { { changed(shown) } }
+                if playback.has_left_lesson() { { changed(shown) } }
                 if is_summary {
                     { score(shown) }
                     { summary(scenario) }

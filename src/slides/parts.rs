@@ -105,7 +105,7 @@ pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callba
                     .text("Go to the result") }
             }
             if playback.is_lesson() && playback.control_use().is_some() {
-                { control::back_to_story("ghost", &on.reform(Msg::Intent)) }
+                { control::back_to_lesson_button("ghost", &on.reform(Msg::Intent)) }
             }
             if !playback.is_lesson() && playback.step().is_some() {
                 { button("ghost", "lesson").on(on.reform(|_| Msg::BackToLesson)).text("Back to the lesson") }

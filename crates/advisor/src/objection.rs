@@ -30,7 +30,7 @@ impl Objection {
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
         let report = Report::from_design(design);
         let objection = |risk: &Risk| {
-            let (story, harm) = (risk.rule.story, risk.rule.harm.phrase);
+            let (description, harm) = (risk.rule.fault_description, risk.rule.harm.phrase);
             let whom = and_list(
                 risk.cases
                     .iter()
@@ -49,7 +49,7 @@ impl Objection {
             };
             Ok(Proof::new(&report, risk)?.first_harm()?.map(|link| Self {
                 title: risk.rule.title.to_owned(),
-                text: format!("{story} Such a run {harm}. {advice}"),
+                text: format!("{description} Such a run {harm}. {advice}"),
                 link,
             }))
         };

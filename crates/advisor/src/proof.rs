@@ -349,7 +349,7 @@ impl Pair {
         let task = format!(
             "{} The left run has your setting, and it {}. The right run has the fix: {}. Both have {played}. This is \
              their end. Drag the timeline back to watch them.",
-            rule.story,
+            rule.fault_description,
             rule.harm.phrase,
             crate::phrases::and_list(case.cure.changes()),
         );

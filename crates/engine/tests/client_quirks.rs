@@ -49,11 +49,11 @@ fn recorded(seen: &Value) -> Ending {
 }
 
 /// Plays a story. Its times count from the beginning of the first work.
-fn played(story: &Value) -> World {
-    let number = |name: &str| story[name].as_u64().unwrap();
+fn played(recording: &Value) -> World {
+    let number = |name: &str| recording[name].as_u64().unwrap();
     let (partitions, work_ms) = (number("partitions").to_string(), number("work_ms").to_string());
     let mut settings = vec![
-        ("consumer.client", story["client"].as_str().unwrap()),
+        ("consumer.client", recording["client"].as_str().unwrap()),
         ("auto.offset.reset", "earliest"),
         (
             "replica.assignment",
@@ -65,7 +65,7 @@ fn played(story: &Value) -> World {
         ("consumers", "1"),
         ("start.consumers.ms", "5000"),
     ];
-    for (name, value) in story["settings"].as_object().unwrap() {
+    for (name, value) in recording["settings"].as_object().unwrap() {
         let name = if name == "rebalance.timeout.ms" {
             "max.poll.interval.ms"
         } else {
@@ -83,7 +83,11 @@ fn played(story: &Value) -> World {
         .since(0)
         .filter(|event| matches!(event.fact, Fact::Polled { .. }));
     let begun_ms = polls.next().unwrap().at / 1_000;
-    actions.extend(story["second_at_ms"].as_u64().map(|ms| (begun_ms + ms, "consumers:2")));
+    actions.extend(
+        recording["second_at_ms"]
+            .as_u64()
+            .map(|ms| (begun_ms + ms, "consumers:2")),
+    );
     play(1, &settings, &actions, begun_ms + number("until_ms"))
 }
 
@@ -99,16 +103,19 @@ fn ending(world: &World) -> Ending {
 #[test]
 fn each_story_of_a_real_library_ends_the_same_or_has_a_note() {
     let file: Value = serde_json::from_str(include_str!("measured/client_habits.json")).unwrap();
-    let stories = file["stories"].as_array().unwrap();
-    assert!(stories.len() >= 54);
+    let recordings = file["stories"].as_array().unwrap();
+    assert!(recordings.len() >= 54);
     let mut wrong = Vec::new();
-    for story in stories {
-        let (name, client) = (story["story"].as_str().unwrap(), story["client"].as_str().unwrap());
-        let world = played(story);
-        let (here, real) = (ending(&world), recorded(&story["seen"]));
+    for recording in recordings {
+        let (name, client) = (
+            recording["story"].as_str().unwrap(),
+            recording["client"].as_str().unwrap(),
+        );
+        let world = played(recording);
+        let (here, real) = (ending(&world), recorded(&recording["seen"]));
         let note = NOT_PLAYED
             .iter()
-            .find(|(story, library, _)| (*story, *library) == (name, client));
+            .find(|(recording, library, _)| (*recording, *library) == (name, client));
         let is_right = match note {
             Some((.., words)) => here != real && notes(world.setup()).concat().contains(words),
             None => here == real,

@@ -206,7 +206,7 @@ fn commands_without_effect_are_listed_with_their_reason() {
 
 /// Checks that every acknowledged record has exactly one outcome: processed, dead letter, skipped, never
 /// read, still unread, or lost.
-fn outcomes_add_up(story: &str, world: &World) -> [u64; 6] {
+fn outcomes_add_up(case: &str, world: &World) -> [u64; 6] {
     let (ledger, effects, counters) = (
         world.first().ledger(),
         world.first().effects(),
@@ -229,12 +229,12 @@ fn outcomes_add_up(story: &str, world: &World) -> [u64; 6] {
         ledger.outcomes.lost,
     ];
     let counted = (counters.sent, world.first().writes().acknowledged);
-    assert_eq!(counted, (ledger.sent, ledger.acknowledged), "{story}");
-    assert_eq!(ledger.outcomes.refused, 0, "{story}: what is refused may be stored");
+    assert_eq!(counted, (ledger.sent, ledger.acknowledged), "{case}");
+    assert_eq!(ledger.outcomes.refused, 0, "{case}: what is refused may be stored");
     assert_eq!(
         outcomes.iter().sum::<u64>(),
         ledger.acknowledged,
-        "{story}: {outcomes:?}"
+        "{case}: {outcomes:?}"
     );
     outcomes
 }

@@ -79,7 +79,7 @@ pub struct Run {
     /// The topic and the group that are shown. The projections are kept for them.
     selection: Selection,
     /// The records that the steps of the lesson point at.
-    story: Rc<[RecordName]>,
+    lesson_records: Rc<[RecordName]>,
     projections: Projections,
     travel: Travel,
 }
@@ -93,7 +93,7 @@ impl Run {
         let setup = Rc::new(plan.setup()?);
         let world = World::new(&setup);
         Ok(Self {
-            story: RecordName::all_of(&plan.scenario).into(),
+            lesson_records: RecordName::all_of(&plan.scenario).into(),
             plan,
             setup,
             world,
@@ -143,7 +143,7 @@ impl Run {
     fn absorb(&mut self, yours: bool) {
         let steps = &self.plan.scenario.steps;
         self.projections
-            .absorb(self.world.focus(&self.selection), yours, steps, &self.story);
+            .absorb(self.world.focus(&self.selection), yours, steps, &self.lesson_records);
     }
 
     /// The scenario, the changes and the actions that the run is made from.

@@ -155,7 +155,7 @@ impl Run {
             done: state.done,
             step: self.step,
             selection: self.selection.clone(),
-            story: self.story.clone(),
+            lesson_records: self.lesson_records.clone(),
             projections: state.projections,
             travel: Travel::default(),
         }

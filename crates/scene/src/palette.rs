@@ -17,14 +17,14 @@ pub struct Palette {
     texts: Dictionary,
     /// The label and colour of each key, by its index in the dictionary; `None` for keys outside the workload.
     ranks: Vec<Option<(Box<str>, Colour)>>,
-    story: Vec<KeyId>,
+    highlighted_keys: Vec<KeyId>,
     pub(crate) keyless: KeylessRecords,
 }
 
 impl Palette {
     /// Assigns colours and letters to `keys`. Other keys get a neutral colour and the first two letters of their text.
     pub fn new(texts: &Dictionary, keys: &[KeyId]) -> Self {
-        Self::with_story(texts, keys, Vec::new())
+        Self::with_highlighted_keys(texts, keys, Vec::new())
     }
 
     /// Creates the palette of a run. The keys that its lesson highlights get the first colours.
@@ -33,25 +33,28 @@ impl Palette {
         let pointers = run.scenario().steps.iter().flat_map(|step| &step.highlight);
         let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let named: BTreeSet<KeyId> = named.collect();
-        let story = keys.iter().copied().filter(|key| named.contains(key));
+        let highlighted_keys = keys.iter().copied().filter(|key| named.contains(key));
         // Real clients can have thousands of keys. The first ones get a letter of their own.
         let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);
         let all: Vec<KeyId> = keys.iter().copied().chain(real).collect();
         Self {
             keyless: run.projections().keyless.clone(),
-            ..Self::with_story(texts, &all, story.collect())
+            ..Self::with_highlighted_keys(texts, &all, highlighted_keys.collect())
         }
     }
 
-    fn with_story(texts: &Dictionary, keys: &[KeyId], story: Vec<KeyId>) -> Self {
+    fn with_highlighted_keys(texts: &Dictionary, keys: &[KeyId], highlighted_keys: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
         let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
-        let mut next_colour = story.len();
+        let mut next_colour = highlighted_keys.len();
         for (key, label) in keys.iter().zip(labels(&names)) {
-            let rank = story.iter().position(|other| other == key).unwrap_or_else(|| {
-                next_colour += 1;
-                next_colour - 1
-            });
+            let rank = highlighted_keys
+                .iter()
+                .position(|other| other == key)
+                .unwrap_or_else(|| {
+                    next_colour += 1;
+                    next_colour - 1
+                });
             if let Some(entry) = ranks.get_mut(key.index()) {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }
@@ -59,14 +62,14 @@ impl Palette {
         Self {
             texts: texts.clone(),
             ranks,
-            story,
+            highlighted_keys,
             keyless: KeylessRecords::default(),
         }
     }
 
     /// The keys that the lesson highlights, the most frequent first.
-    pub fn story(&self) -> &[KeyId] {
-        &self.story
+    pub fn highlighted_keys(&self) -> &[KeyId] {
+        &self.highlighted_keys
     }
 
     /// The letters and the colour of a key together.
@@ -251,7 +254,7 @@ mod tests {
     #[test]
     fn a_key_of_the_story_has_a_colour_of_its_own() {
         let (dictionary, keys) = keys(12);
-        let palette = Palette::with_story(&dictionary, &keys, vec![keys[10]]);
+        let palette = Palette::with_highlighted_keys(&dictionary, &keys, vec![keys[10]]);
         let orange: Vec<&KeyId> = keys.iter().filter(|key| palette.colour(**key).index() == 0).collect();
         assert_eq!(orange, [&keys[10]]);
     }

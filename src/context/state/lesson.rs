@@ -41,7 +41,7 @@ impl PageState {
         if self.proof.is_unchanged() {
             self.show_proof(is_moment, names_view);
         }
-        let is_unchanged = !self.playback.is_comparing() && !self.playback.is_off_the_story();
+        let is_unchanged = !self.playback.is_comparing() && !self.playback.has_left_lesson();
         let is_lesson = !is_moment && self.playback.step().is_some() && is_unchanged;
         self.set_lab(!(is_lesson && self.layout.is_view_led));
     }
@@ -102,7 +102,7 @@ impl PageState {
     /// Opens the view of the open step. If the step names none, a view that the person has chosen stays.
     pub(super) fn follow_to_view(&mut self) {
         let names_view = self.playback.step().is_some_and(|step| step.view.is_some());
-        if (names_view || self.layout.is_view_led) && !self.playback.is_off_the_story() {
+        if (names_view || self.layout.is_view_led) && !self.playback.has_left_lesson() {
             (self.layout.view, self.layout.is_view_led) = (self.playback.step_view(), true);
         }
         self.follow_record();

@@ -54,7 +54,7 @@ impl PageState {
         // *Next* first reveals the answer to a pending guess. Slides have their own stages for that.
         let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
         let intent = match intent {
-            Intent::NextStep if owes_answer && !self.playback.is_off_the_story() => Intent::FinishClip,
+            Intent::NextStep if owes_answer && !self.playback.has_left_lesson() => Intent::FinishClip,
             other => other,
         };
         self.is_touched = true;
@@ -99,7 +99,7 @@ impl PageState {
         if is_revert {
             self.counts.versions += 1;
             // Undo and redo can lead to a changed run, too.
-            if self.playback.is_off_the_story() || self.playback.is_comparing() {
+            if self.playback.has_left_lesson() || self.playback.is_comparing() {
                 self.open_lab();
             }
         }

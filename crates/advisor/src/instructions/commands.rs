@@ -90,7 +90,7 @@ impl Risk {
             title: self.rule.title.to_owned(),
             why: format!(
                 "Simulated: {} {}",
-                self.rule.story,
+                self.rule.fault_description,
                 verdict.map_or("", |verdict| &verdict.text)
             ),
             link: verdict.and_then(|verdict| verdict.link.clone()),

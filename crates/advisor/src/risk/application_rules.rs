@@ -16,7 +16,7 @@ const EXACTLY_ONCE: &str = "exactly_once_v2";
 pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Aborted records are read",
-        story: "The writer of the topic aborts its transactions.",
+        fault_description: "The writer of the topic aborts its transactions.",
         harm: Harm::new(
             "processed their records all the same",
             Criterion::Grows(Measure::PROCESSED),
@@ -38,7 +38,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Retries without backoff",
-        story: "The database has just gone down.",
+        fault_description: "The database has just gone down.",
         harm: Harm::new(
             "used up three attempts in a moment",
             Criterion::Above(Measure::FAILED_ATTEMPTS, 2),
@@ -61,7 +61,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Retries outlast max.poll.interval.ms",
-        story: "The database is down, and a consumer waits for it without a poll. Both times are shortened here.",
+        fault_description: "The database is down, and a consumer waits for it without a poll. Both times are shortened here.",
         harm: Harm::EXPELLED,
         check: Check::Client(Role::Consumer, |client, _| {
             let waits_ms = waits_ms(&client.settings)?.into_iter();
@@ -87,7 +87,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Workers with enable.auto.commit",
-        story: "The workers are slow for a moment, and the timer commits all that was polled. Then the consumer crashes.",
+        fault_description: "The workers are slow for a moment, and the timer commits all that was polled. Then the consumer crashes.",
         harm: Harm::loss("lost records that the group never processes", Measure::LOST_BY_GROUP),
         check: Check::Client(Role::Consumer, |client, _| {
             let has_workers = client.settings.number(Setting::WORKERS)? > 1;
@@ -107,7 +107,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "No DLQ for a poison pill",
-        story: "Records arrive that the consumer can never process. It retries the first one for ever.",
+        fault_description: "Records arrive that the consumer can never process. It retries the first one for ever.",
         harm: Harm::new(
             "blocked the records behind it",
             Criterion::Above(Measure::UNPROCESSED, 40),
@@ -128,7 +128,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Retries end within a minute",
-        story: "The database needs its records in order, and is down for a minute. A redrive cannot restore that order.",
+        fault_description: "The database needs its records in order, and is down for a minute. A redrive cannot restore that order.",
         harm: Harm::new("sent good records to the DLQ", Criterion::Grows(Measure::DEAD_LETTERS)),
         check: Check::Client(Role::Consumer, |client, _| {
             client.settings.get(Setting::RETRY_KEEP_ORDER)?;
@@ -149,7 +149,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "A count without transactions",
-        story: "The step crashes after it has written its changelog, and before it commits. It restores the counts, and \
+        fault_description: "The step crashes after it has written its changelog, and before it commits. It restores the counts, and \
                 reads the same records again.",
         harm: Harm::new("counted records twice", Criterion::Grows(Measure::MISCOUNTED)),
         check: Check::Client(Role::Consumer, |client, _| {

@@ -11,7 +11,7 @@ pub(super) const OFFSETS_REPLICATION_FACTOR: &Setting = Setting::OFFSETS_TOPIC_R
 pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "Only the brokers know min.insync.replicas",
-        story: "An upgrade from Kafka 4.0 is finalized, so the controller's own minimum of 1 counts. The followers stop \
+        fault_description: "An upgrade from Kafka 4.0 is finalized, so the controller's own minimum of 1 counts. The followers stop \
                 for a moment. Then the leader loses its disk.",
         harm: Harm::LOST,
         check: Check::MinimumOfBrokers,
@@ -40,7 +40,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "Fewer than three controllers",
-        story: "One controller is killed, and so is a leader. Without a majority of the controllers, no new leader is \
+        fault_description: "One controller is killed, and so is a leader. Without a majority of the controllers, no new leader is \
                 elected.",
         harm: Harm::new("stopped writes for more than 20 s", Criterion::Stops(20)),
         check: Check::Controllers(|quorum| quorum.size < 3),
@@ -63,7 +63,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "A long broker.session.timeout.ms",
-        story: "A leader is killed.",
+        fault_description: "A leader is killed.",
         harm: Harm::new("stopped writes for more than 11 s", Criterion::Stops(11)),
         check: Check::Brokers(|brokers| {
             let is_long = brokers.number(Setting::BROKER_SESSION_TIMEOUT_MS)? > 12_000;
@@ -84,7 +84,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "No controlled shutdown",
-        story: "One broker stops, as in each upgrade.",
+        fault_description: "One broker stops, as in each upgrade.",
         harm: Harm::STOPPED,
         check: Check::Brokers(|brokers| {
             let is_off = brokers.value(Setting::CONTROLLED_SHUTDOWN_ENABLE)? == "false";
@@ -99,7 +99,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "The offsets topic has one replica",
-        story: "One of three brokers stops. Sometimes it is the one that coordinates the group.",
+        fault_description: "One of three brokers stops. Sometimes it is the one that coordinates the group.",
         harm: Harm::new(
             "stopped the commits of the whole group",
             Criterion::Above(Measure::LAG_MS, 5_000),

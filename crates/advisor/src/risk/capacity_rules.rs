@@ -20,7 +20,7 @@ const FALLS_BEHIND: Harm = Harm::new("fell behind", Criterion::Above(Measure::UN
 pub(super) static RULES: [Rule; 3] = [
     Rule {
         title: "Only one partition",
-        story: "The traffic triples, and the group gets two more consumers. One partition has work for only one of them.",
+        fault_description: "The traffic triples, and the group gets two more consumers. One partition has work for only one of them.",
         harm: FALLS_BEHIND,
         check: Check::Client(Role::Consumer, |client, _| {
             // Only a group that reads a source topic has a rate. A topic of aggregates may well have one partition.
@@ -45,7 +45,7 @@ pub(super) static RULES: [Rule; 3] = [
     },
     Rule {
         title: "Idle consumers",
-        story: "The group has more consumers than partitions.",
+        fault_description: "The group has more consumers than partitions.",
         harm: Harm::new(
             "left consumers without work",
             Criterion::Exceeds(Measure::CONSUMERS, Measure::CONSUMERS_WITH_WORK),
@@ -72,7 +72,7 @@ pub(super) static RULES: [Rule; 3] = [
     },
     Rule {
         title: "Little headroom",
-        story: "The consumers are busy for more than 80 % of a normal day. Then the traffic grows by half.",
+        fault_description: "The consumers are busy for more than 80 % of a normal day. Then the traffic grows by half.",
         harm: FALLS_BEHIND,
         check: Check::Client(Role::Consumer, |client, _| {
             let percent = utilization_percent(&client.settings).filter(|percent| *percent > MAX_UTILIZATION_PERCENT)?;

@@ -14,7 +14,7 @@ pub(crate) const SLOW_MS: u64 = 50;
 pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "librdkafka commits a record that is still in work",
-        story: "A consumer needs 20 s for a record, and is killed after 10 s. A background thread has committed that \
+        fault_description: "A consumer needs 20 s for a record, and is killed after 10 s. A background thread has committed that \
                 record by then. With shorter work this is rarer.",
         harm: Harm::loss("lost a record that the group never processes", Measure::LOST_BY_GROUP),
         check: Check::Client(Role::Consumer, |client, _| {
@@ -48,7 +48,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "max.poll.records does not fit into max.poll.interval.ms",
-        story: "The consumer has a backlog, and a slow database. It does not finish the records of one poll in time. \
+        fault_description: "The consumer has a backlog, and a slow database. It does not finish the records of one poll in time. \
                 Both times are shortened here.",
         harm: Harm::new("processed records again", Criterion::Grows(Measure::REDELIVERED)),
         check: Check::Client(Role::Consumer, |client, _| {
@@ -92,7 +92,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "auto.offset.reset=latest",
-        story: "The topic gets more partitions, and the producers learn of them before the group.",
+        fault_description: "The topic gets more partitions, and the producers learn of them before the group.",
         harm: Harm::loss("skipped records that the group never reads", Measure::SKIPPED_BY_RESET),
         check: Check::Client(Role::Consumer, |client, _| {
             let is_latest = client.settings.value(Setting::AUTO_OFFSET_RESET)? == "latest";
@@ -112,7 +112,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "A large fetch.min.bytes",
-        story: "Nothing fails. The brokers wait until they have that many bytes. Records of 100 bytes come at your \
+        fault_description: "Nothing fails. The brokers wait until they have that many bytes. Records of 100 bytes come at your \
                 rate, or else at 100 a second.",
         harm: Harm::new(
             "delayed half of the records by more than 100 ms",
@@ -141,7 +141,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Rare commits",
-        story: "A consumer crashes, and starts again at its last commit.",
+        fault_description: "A consumer crashes, and starts again at its last commit.",
         harm: Harm::new(
             "repeated more than 10 s of work",
             Criterion::Above(Measure::REDELIVERED, 300),
@@ -167,7 +167,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "A long session timeout",
-        story: "A consumer crashes, and does not come back.",
+        fault_description: "A consumer crashes, and does not come back.",
         harm: Harm::new(
             "left its partitions unread for a minute",
             Criterion::Above(Measure::LAG_MS, 50_000),
@@ -193,7 +193,7 @@ pub(super) static RULES: [Rule; 7] = [
     },
     Rule {
         title: "Rare heartbeats",
-        story: "A consumer has nothing to read, and stands still for 60 % of its session timeout, which is 6 s here.",
+        fault_description: "A consumer has nothing to read, and stands still for 60 % of its session timeout, which is 6 s here.",
         harm: Harm::EXPELLED,
         check: Check::Client(Role::Consumer, |client, _| {
             let (heartbeat_ms, session_ms) = (

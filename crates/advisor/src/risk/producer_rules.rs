@@ -17,7 +17,7 @@ const SESSION: &Setting = Setting::BROKER_SESSION_TIMEOUT_MS;
 pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "acks is not all",
-        story: "The followers are a moment behind, and the leader is killed.",
+        fault_description: "The followers are a moment behind, and the leader is killed.",
         harm: Harm::LOST,
         check: Check::Client(Role::Producer, |client, _| {
             let change = Change::default().with(Setting::ACKS, "all");
@@ -41,7 +41,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "The producer is not idempotent",
-        story: "The answers of a leader do not reach the producer until its request times out.",
+        fault_description: "The answers of a leader do not reach the producer until its request times out.",
         harm: Harm::new("stored records twice", Criterion::Grows(Measure::DUPLICATED)),
         check: Check::Client(Role::Producer, |client, _| {
             can_duplicate(&client.settings).then(|| with_idempotence(Change::default(), &client.settings))
@@ -66,7 +66,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "Few retries",
-        story: "Only one replica is up for 8 s. The producer has acks=all, and min.insync.replicas is 2.",
+        fault_description: "Only one replica is up for 8 s. The producer has acks=all, and min.insync.replicas is 2.",
         harm: Harm::FAILED,
         check: Check::Client(Role::Producer, |client, brokers| {
             has_few_retries(&client.settings).then(|| patience(&client.settings, brokers))
@@ -81,7 +81,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "A short delivery.timeout.ms",
-        story: "The leader is killed, or its machine stops answering.",
+        fault_description: "The leader is killed, or its machine stops answering.",
         harm: Harm::FAILED,
         check: Check::Client(Role::Producer, |client, brokers| {
             has_short_timeout(&client.settings, brokers).then(|| patience(&client.settings, brokers))
@@ -99,7 +99,7 @@ pub(super) static RULES: [Rule; 5] = [
     },
     Rule {
         title: "Java and librdkafka hash keys differently",
-        story: "Nothing fails. Both write the same keys.",
+        fault_description: "Nothing fails. Both write the same keys.",
         harm: Harm::new(
             "put the records of one key into two partitions, where they have no ordering",
             Criterion::Above(Measure::KEYS_SPREAD, 0),

@@ -13,7 +13,7 @@ pub struct Rule {
     /// The title of the warning.
     pub title: &'static str,
     /// A description of the failure scenario, for the user.
-    pub story: &'static str,
+    pub fault_description: &'static str,
     /// The outcome of a run that counts as harm.
     pub harm: Harm,
     pub(crate) check: Check,

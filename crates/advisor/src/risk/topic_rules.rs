@@ -15,7 +15,7 @@ const DELETED: Harm = Harm::loss("deleted records before the group read them", M
 pub(super) static RULES: [Rule; 6] = [
     Rule {
         title: "Only one replica",
-        story: "A broker loses its disk.",
+        fault_description: "A broker loses its disk.",
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.replication_factor.is_some() && partition.replica_count() == 1,
@@ -31,7 +31,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "min.insync.replicas needs every replica",
-        story: "One broker stops cleanly, as in each upgrade.",
+        fault_description: "One broker stops cleanly, as in each upgrade.",
         harm: Harm::STOPPED,
         check: Check::Topic {
             concerns: |topic, partition| {
@@ -47,7 +47,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "min.insync.replicas=1",
-        story: "The followers stop for a moment. Then the leader loses its disk.",
+        fault_description: "The followers stop for a moment. Then the leader loses its disk.",
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.min_isr == Some(1) && partition.replica_count() > 1,
@@ -64,7 +64,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "Unclean leader election",
-        story: "A follower stops. The other replicas take more records, and stop too. The follower comes back first.",
+        fault_description: "A follower stops. The other replicas take more records, and stop too. The follower comes back first.",
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.is_unclean && partition.replica_count() > 1,
@@ -84,7 +84,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "A short retention",
-        story: "The consumers are down for longer than the topic keeps its records. Here both take only seconds.",
+        fault_description: "The consumers are down for longer than the topic keeps its records. Here both take only seconds.",
         harm: DELETED,
         check: Check::Topic {
             concerns: |topic, _| topic.retention_ms.is_some_and(|ms| ms < SHORT_RETENTION_MS),
@@ -95,7 +95,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "A small retention.bytes",
-        story: "The consumers are down until more has come than a partition keeps. Here that takes only seconds.",
+        fault_description: "The consumers are down until more has come than a partition keeps. Here that takes only seconds.",
         harm: DELETED,
         check: Check::Topic {
             concerns: |topic, _| topic.retention_bytes.is_some_and(|bytes| bytes < SMALL_RETENTION_BYTES),

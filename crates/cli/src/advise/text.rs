@@ -159,7 +159,7 @@ fn risk(report: &Report, risk: &Risk, verdict: &Verdict) -> Vec<String> {
     let mut lines = vec![
         format!("## {}", risk.rule.title),
         risk.subjects(&report.cluster, &report.state),
-        format!("{} {}", risk.rule.story, verdict.text),
+        format!("{} {}", risk.rule.fault_description, verdict.text),
         format!("The fix: {}", risk.cure_text()),
     ];
     lines.extend(steps(&risk.instructions(report, Some(verdict))));

@@ -84,13 +84,13 @@ impl Playback {
     /// Returns the symptoms that are intended now, and so are not shown as faults: those of the open step, or only
     /// those of the whole lesson once the user has changed the run.
     pub fn intended(&self) -> IntendedSymptoms {
-        let step = self.step().filter(|_| !self.is_off_the_story());
+        let step = self.step().filter(|_| !self.has_left_lesson());
         step.map_or(self.run().scenario().intended, |step| step.intended)
     }
 
     /// The symptoms that the lesson intends at a past moment. Such an event stays harmless when a later step is open.
     pub fn intended_at(&self, at_us: Micros) -> IntendedSymptoms {
-        match self.is_off_the_story() {
+        match self.has_left_lesson() {
             true => self.intended(),
             false => self.run().scenario().intended_at(at_us),
         }
@@ -160,20 +160,22 @@ impl Playback {
 
     /// Whether the user has changed the run, so that the lesson's text no longer describes it. Changes made with a
     /// step's control do not count.
-    pub fn is_off_the_story(&self) -> bool {
+    pub fn has_left_lesson(&self) -> bool {
         !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && self.control_use().is_none()
     }
 
     /// Whether the open step plays as its lesson has written it: the person has changed nothing, and used no control.
-    pub fn is_story(&self) -> bool {
-        self.is_lesson && !self.is_off_the_story() && self.control_use().is_none()
+    pub fn plays_as_written(&self) -> bool {
+        self.is_lesson && !self.has_left_lesson() && self.control_use().is_none()
     }
 
     /// Returns the virtual time that one second on the screen covers, in which a lesson shows only one change. Returns
     /// 0 unless the step plays as written at a fixed speed and its clip is not over.
     pub fn beat_us(&self) -> Micros {
         match self.speed() {
-            Speed::Permille(permille) if self.is_story() && !self.is_clip_over() => 1_000 * Micros::from(permille),
+            Speed::Permille(permille) if self.plays_as_written() && !self.is_clip_over() => {
+                1_000 * Micros::from(permille)
+            }
             _ => 0,
         }
     }
@@ -183,7 +185,7 @@ impl Playback {
         let captions = &self.run().projections().captions;
         captions
             .at(self.step, self.now(), self.beat_us())
-            .filter(|_| self.is_story())
+            .filter(|_| self.plays_as_written())
     }
 
     /// Whether the open step's clip has been played, so that *Play* repeats it.
@@ -199,7 +201,7 @@ impl Playback {
 
     /// Name and value of the metric of the open step. It is hidden until the question is answered.
     pub fn metric(&self) -> Option<(&str, String)> {
-        let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
+        let is_told = self.is_lesson && !self.is_asking() && !self.has_left_lesson();
         let step = self.step().filter(|_| is_told)?;
         let of_control = step.control.as_ref().and_then(|control| control.metric.as_ref());
         let (metric, counted) = match of_control.zip(self.control.used.as_ref()) {
@@ -306,8 +308,8 @@ impl Playback {
 
     /// Records the initial counts for the open step's metric and question, if the run is at the start of its clip.
     pub(super) fn begin_clip(&mut self) {
-        let is_story = self.control_use().is_none();
-        let Some(step) = self.step().filter(|step| is_story && step.at_us == self.now()) else {
+        let is_as_written = self.control_use().is_none();
+        let Some(step) = self.step().filter(|step| is_as_written && step.at_us == self.now()) else {
             return;
         };
         let world = self.runs.left.world();
@@ -327,8 +329,8 @@ impl Playback {
     /// Ends a clip: computes the solution of the open step's question from the run.
     pub(super) fn end_clip(&mut self) {
         let step = self.step;
-        let of_story = self.step().filter(|_| self.control_use().is_none());
-        let Some(ask) = of_story.and_then(|step| step.ask.clone()) else {
+        let as_written = self.step().filter(|_| self.control_use().is_none());
+        let Some(ask) = as_written.and_then(|step| step.ask.clone()) else {
             return;
         };
         let world = self.runs.left.world();

@@ -321,7 +321,7 @@ impl Playback {
                 self.go_to(0, self.is_playing());
             }
             Intent::Speed(speed) => self.player.set_speed(speed),
-            Intent::NextStep | Intent::PreviousStep | Intent::GoToStep(_) if self.is_off_the_story() => {
+            Intent::NextStep | Intent::PreviousStep | Intent::GoToStep(_) if self.has_left_lesson() => {
                 return Answer::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
             }
             Intent::Answer(given) => self.answer(given),

@@ -312,12 +312,12 @@ mod tests {
         PartitionId { topic, index: 0 }
     }
 
-    struct Story {
+    struct Fixture {
         records: FailedRecords,
         subject: KeyId,
     }
 
-    impl Story {
+    impl Fixture {
         fn new() -> Self {
             Self {
                 records: FailedRecords::default(),
@@ -368,25 +368,25 @@ mod tests {
 
     #[test]
     fn records_behind_a_failed_one_have_waited_but_later_ones_have_not() {
-        let mut story = Story::new();
-        story.failed(100, 7, 1);
-        story.failed(200, 7, 2);
-        let stands = story.records.stands()[0];
+        let mut fixture = Fixture::new();
+        fixture.failed(100, 7, 1);
+        fixture.failed(200, 7, 2);
+        let stands = fixture.records.stands()[0];
         assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
-        story.processed(300, MAIN, 7, 250);
-        assert!(story.records.stands().is_empty());
-        assert_eq!(story.records.waited(), 0, "the failed record itself");
-        story.processed(310, MAIN, 8, 260);
-        story.processed(320, MAIN, 9, 100);
-        story.processed(330, MAIN, 10, 20);
-        assert_eq!((story.records.waited(), story.records.longest_wait_us()), (2, 200));
+        fixture.processed(300, MAIN, 7, 250);
+        assert!(fixture.records.stands().is_empty());
+        assert_eq!(fixture.records.waited(), 0, "the failed record itself");
+        fixture.processed(310, MAIN, 8, 260);
+        fixture.processed(320, MAIN, 9, 100);
+        fixture.processed(330, MAIN, 10, 20);
+        assert_eq!((fixture.records.waited(), fixture.records.longest_wait_us()), (2, 200));
     }
 
     #[test]
     fn a_record_that_is_sent_on_at_once_blocks_nothing() {
-        let mut story = Story::new();
-        story.failed(100, 7, 1);
-        let subject = story.subject;
+        let mut fixture = Fixture::new();
+        fixture.failed(100, 7, 1);
+        let subject = fixture.subject;
         let sent_on = |why, offset| Fact::RecordSentOn {
             partition: at(MAIN),
             offset,
@@ -396,20 +396,20 @@ mod tests {
             due_us: 1_100,
             why,
         };
-        story.tell(100, sent_on(FailureWhy::Poison, 7));
-        story.tell(150, sent_on(FailureWhy::Follows, 8));
-        story.processed(200, MAIN, 9, 150);
-        story.processed(1_100, RETRY, 0, 1_050);
-        assert!(story.records.stands().is_empty() && story.records.waited() == 0);
-        let main = story.records.ways(MAIN);
+        fixture.tell(100, sent_on(FailureWhy::Poison, 7));
+        fixture.tell(150, sent_on(FailureWhy::Follows, 8));
+        fixture.processed(200, MAIN, 9, 150);
+        fixture.processed(1_100, RETRY, 0, 1_050);
+        assert!(fixture.records.stands().is_empty() && fixture.records.waited() == 0);
+        let main = fixture.records.ways(MAIN);
         assert_eq!((main.failed, main.sent_on, main.followed, main.processed), (1, 1, 1, 1));
-        assert_eq!(story.records.ways(RETRY).processed, 1);
+        assert_eq!(fixture.records.ways(RETRY).processed, 1);
     }
 
     #[test]
     fn a_pause_ends_at_its_time() {
-        let mut story = Story::new();
-        story.tell(
+        let mut fixture = Fixture::new();
+        fixture.tell(
             100,
             Fact::PartitionPaused {
                 partition: at(RETRY),
@@ -417,16 +417,16 @@ mod tests {
                 why: PauseWhy::NotDue,
             },
         );
-        assert_eq!(story.records.paused_until(at(RETRY), 899), Some(900));
-        assert_eq!(story.records.paused_until(at(RETRY), 900), None);
+        assert_eq!(fixture.records.paused_until(at(RETRY), 899), Some(900));
+        assert_eq!(fixture.records.paused_until(at(RETRY), 900), None);
     }
 
     #[test]
     fn only_the_last_skipped_records_are_kept() {
-        let mut story = Story::new();
-        let subject = story.subject;
+        let mut fixture = Fixture::new();
+        let subject = fixture.subject;
         for offset in 0..FailedRecords::SKIPPED as u64 + 5 {
-            story.tell(
+            fixture.tell(
                 offset,
                 Fact::RecordSkipped {
                     partition: at(MAIN),
@@ -436,7 +436,7 @@ mod tests {
                 },
             );
         }
-        assert_eq!(story.records.skipped().next().unwrap().offset, 5);
-        assert_eq!(story.records.ways(MAIN).skipped, 25);
+        assert_eq!(fixture.records.skipped().next().unwrap().offset, 5);
+        assert_eq!(fixture.records.ways(MAIN).skipped, 25);
     }
 }

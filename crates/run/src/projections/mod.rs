@@ -133,8 +133,8 @@ impl Projections {
     }
 
     /// Processes the events since the last call. `yours` says whether the user caused them, `steps` are the lesson's
-    /// steps, and `story` lists the records that the lesson points at.
-    pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], story: &[RecordName]) {
+    /// steps, and `lesson_records` lists the records that the lesson points at.
+    pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], lesson_records: &[RecordName]) {
         let topic = world.topic_id();
         let wording = Labels {
             names: world.world().names(),
@@ -167,8 +167,8 @@ impl Projections {
         }
         let group = world.group_key(&self.group);
         let mut may_lose = None;
-        self.traffic.prepare(world, story);
-        self.system.trails.expect(story, world.dictionary());
+        self.traffic.prepare(world, lesson_records);
+        self.system.trails.expect(lesson_records, world.dictionary());
         let from_us = world
             .trace()
             .since(self.absorbed)

@@ -28,7 +28,7 @@ fn worst(parts: &str, seconds: u64) -> Symptom {
 }
 
 /// The kind of the worst symptom, whenever it changes. It looks ten times a second, as the page does.
-fn story(parts: &str, seconds: u64) -> Vec<Option<SymptomKind>> {
+fn symptoms_over_time(parts: &str, seconds: u64) -> Vec<Option<SymptomKind>> {
     let mut run = open(parts);
     let mut kinds: Vec<_> = (0..=seconds * 10)
         .map(|tenth| at(&mut run, tenth * SECOND / 10).worst().map(|worst| worst.kind))
@@ -52,7 +52,7 @@ fn a_healthy_run_is_quiet_from_its_first_moment() {
         "rate=20;acks=0",
         "rate=20;@8=add-partitions:6",
     ] {
-        assert_eq!(story(parts, 25), [None], "{parts}");
+        assert_eq!(symptoms_over_time(parts, 25), [None], "{parts}");
     }
 }
 
@@ -87,7 +87,10 @@ fn a_cluster_without_brokers_is_down_and_its_records_wait() {
 fn a_lag_grows_drains_and_ends_without_flicker() {
     // Five of these keys go to P1.
     let parts = "own.keys=anna,ben,carla,dora,emil,fred;rate=40;processing.ms=50;@20=rate:5";
-    assert_eq!(story(parts, 70), [None, Some(LagGrows), Some(LagDrains), None]);
+    assert_eq!(
+        symptoms_over_time(parts, 70),
+        [None, Some(LagGrows), Some(LagDrains), None]
+    );
     let grows = worst(parts, 15);
     assert_eq!((grows.severity, &grows.partitions[..]), (Severity::Fault, &[1][..]));
     assert_eq!(
@@ -99,10 +102,13 @@ fn a_lag_grows_drains_and_ends_without_flicker() {
 
 #[test]
 fn a_failover_is_told_without_flicker() {
-    let story = story("rate=20;@10=crash:b1;@30=start:b1", 45);
-    let changes = story.len();
-    assert!(story.contains(&Some(RecordsWait)) && changes <= 7, "{story:?}");
-    assert_eq!((story[0], story[changes - 1]), (None, None));
+    let symptoms_over_time = symptoms_over_time("rate=20;@10=crash:b1;@30=start:b1", 45);
+    let changes = symptoms_over_time.len();
+    assert!(
+        symptoms_over_time.contains(&Some(RecordsWait)) && changes <= 7,
+        "{symptoms_over_time:?}"
+    );
+    assert_eq!((symptoms_over_time[0], symptoms_over_time[changes - 1]), (None, None));
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub(crate) struct Sheet<'r> {
     /// The records that are highlighted or followed, each with its label if that is currently shown.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The highlighted keys. If there are none, no key is dimmed.
-    story_keys: Vec<KeyId>,
+    highlighted_keys: Vec<KeyId>,
     /// The shapes behind all layers (`back`) and in front of them (`front`), for a picture that changes as a whole.
     pub(crate) back: Vec<Shape>,
     pub(crate) front: Vec<Shape>,
@@ -106,7 +106,7 @@ impl<'r> Sheet<'r> {
             notes: Vec::new(),
             back: Vec::new(),
             front: Vec::new(),
-            story_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
+            highlighted_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
             named,
             kept_clear: Vec::new(),
             has_own_marks: false,
@@ -154,7 +154,7 @@ impl<'r> Sheet<'r> {
 
     /// Whether `subject` is dimmed because other keys are highlighted.
     pub(crate) fn is_quiet(&self, subject: KeyId) -> bool {
-        !self.story_keys.is_empty() && !self.story_keys.contains(&subject)
+        !self.highlighted_keys.is_empty() && !self.highlighted_keys.contains(&subject)
     }
 
     /// Adds a layer in front of all earlier ones. `id` must be unique, and stable from one drawing to the next. An

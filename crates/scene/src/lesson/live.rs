@@ -44,12 +44,12 @@ pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
         highlight: Vec::new(),
         ..step.clone()
     };
-    let story = Scenario {
+    let scenario = Scenario {
         steps: vec![clip],
         ..lesson.clone()
     };
     let still_us = is_still.then_some(salted_us + STILL_US);
-    let mut playback = Playback::at(Run::open(Plan::new(Rc::new(story)))?, None, still_us).without_scouts();
+    let mut playback = Playback::at(Run::open(Plan::new(Rc::new(scenario)))?, None, still_us).without_scouts();
     playback.set_lesson(true);
     Ok(playback)
 }

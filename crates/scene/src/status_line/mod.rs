@@ -40,8 +40,8 @@ impl StatusLine {
         if playback.is_asking() {
             return None;
         }
-        if playback.is_story() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
-            return Self::from_story(playback, symptoms);
+        if playback.plays_as_written() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
+            return Self::from_lesson_step(playback, symptoms);
         }
         if let Some(record) = playback.own_record() {
             let key = record.text.as_deref().unwrap_or_default();
@@ -101,7 +101,7 @@ impl StatusLine {
 
     /// Returns the current caption of the lesson step. Before the first caption, returns the worst symptom, skipping
     /// those left over from an earlier step and, in the view *Brokers*, those of consumers.
-    fn from_story(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
+    fn from_lesson_step(playback: &Playback, symptoms: &Symptoms) -> Option<Self> {
         let Some(caption) = playback.caption() else {
             let is_past = |kind| matches!(kind, SymptomKind::RecordsLost | SymptomKind::SendsFail);
             let is_unseen =
@@ -139,7 +139,7 @@ impl StatusLine {
     pub fn for_slide(playback: &Playback, symptoms: &Symptoms) -> Self {
         let line = Self::from_playback(playback, Side::Left, symptoms).map(|line| Self { beside: None, ..line });
         match (line, playback.title_of(playback.step_number())) {
-            (Some(line), Some(title)) if playback.is_story() && playback.caption().is_none() => Self {
+            (Some(line), Some(title)) if playback.plays_as_written() && playback.caption().is_none() => Self {
                 beside: Some(line.text),
                 announcement: line.announcement,
                 ..Self::plain(title)

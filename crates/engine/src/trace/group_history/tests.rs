@@ -40,7 +40,7 @@ fn assigned(index: u16, generation: u32) -> Fact {
     }
 }
 
-fn story() -> GroupHistory {
+fn sample_history() -> GroupHistory {
     let revoked = |index| Fact::PartitionRevoked {
         partition: partition(index),
     };
@@ -66,7 +66,7 @@ fn story() -> GroupHistory {
 
 #[test]
 fn spans_have_their_times_and_the_reason_for_their_end() {
-    let spans: Vec<_> = story()
+    let spans: Vec<_> = sample_history()
         .spans()
         .map(|span| {
             (
@@ -89,7 +89,7 @@ fn spans_have_their_times_and_the_reason_for_their_end() {
 
 #[test]
 fn a_rebalance_has_a_cause_a_duration_and_the_number_of_moved_partitions() {
-    let rebalances: Vec<Rebalance> = story().rebalances().copied().collect();
+    let rebalances: Vec<Rebalance> = sample_history().rebalances().copied().collect();
     assert_eq!(rebalances.len(), 2);
     let second = rebalances[1];
     assert_eq!((second.reason, second.from_us, second.until_us), (108, 100, Some(130)));
@@ -98,13 +98,13 @@ fn a_rebalance_has_a_cause_a_duration_and_the_number_of_moved_partitions() {
         (2, 1),
         "partition 1 has another owner"
     );
-    assert_eq!(story().rebalancing_us, 10 + 30);
+    assert_eq!(sample_history().rebalancing_us, 10 + 30);
 }
 
 #[test]
 fn spells_follow_the_activities_of_the_members() {
-    let story = story();
-    let spells: Vec<_> = story
+    let sample_history = sample_history();
+    let spells: Vec<_> = sample_history
         .past_spells()
         .map(|spell| (spell.consumer, spell.does, spell.from_us))
         .collect();
@@ -121,16 +121,20 @@ fn spells_follow_the_activities_of_the_members() {
     let mut wanted = expected.to_vec();
     wanted.sort_unstable_by_key(|(consumer, _, from)| (*from, *consumer));
     assert_eq!(sorted, wanted);
-    let now: Vec<_> = story.present_spells().map(|spell| spell.does).collect();
+    let now: Vec<_> = sample_history.present_spells().map(|spell| spell.does).collect();
     assert_eq!(now, [MemberDoes::Gone, MemberDoes::Working, MemberDoes::Idle]);
 }
 
 #[test]
 fn time_without_an_owner_is_summed() {
-    let story = story();
-    assert_eq!(story.unowned_us(partition(0), 250), 30 + 50);
-    assert_eq!(story.unowned_us(partition(1), 250), 40);
-    assert_eq!(story.unowned_us(partition(9), 250), 0, "nobody has ever owned it");
+    let sample_history = sample_history();
+    assert_eq!(sample_history.unowned_us(partition(0), 250), 30 + 50);
+    assert_eq!(sample_history.unowned_us(partition(1), 250), 40);
+    assert_eq!(
+        sample_history.unowned_us(partition(9), 250),
+        0,
+        "nobody has ever owned it"
+    );
 }
 
 #[test]

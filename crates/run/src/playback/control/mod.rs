@@ -55,7 +55,7 @@ impl Playback {
     /// The control of the open step, if it can be used now: not before the step's question has its answer, and not in
     /// a run with other changes.
     pub fn control(&self) -> Option<&Control> {
-        let is_barred = self.is_asking() || self.awaits_verdict() || self.is_off_the_story() || self.is_comparing();
+        let is_barred = self.is_asking() || self.awaits_verdict() || self.has_left_lesson() || self.is_comparing();
         self.step()?.control.as_ref().filter(|_| !is_barred)
     }
 

@@ -99,7 +99,7 @@ fn a_live_change_plays_on_inside_the_lesson_and_ends_with_its_step() {
     let mut page = Page::with_control(RATE);
     assert_eq!(page.playback.control_value(), Some(2), "what the script has set");
     page.choose(0);
-    assert!(page.playback.is_playing() && !page.playback.is_off_the_story());
+    assert!(page.playback.is_playing() && !page.playback.has_left_lesson());
     assert_eq!((page.playback.now(), page.said().len()), (6 * SECOND, 0));
     page.frames(80);
     assert_eq!(page.value("rate"), "0", "the script is held");
@@ -134,7 +134,7 @@ fn a_drag_leaves_one_pin_and_one_step_to_undo() {
     );
     page.does(Intent::Revert(UndoDirection::Redo));
     assert_eq!(
-        (page.playback.control_value(), page.playback.is_off_the_story()),
+        (page.playback.control_value(), page.playback.has_left_lesson()),
         (Some(5), false)
     );
 }
@@ -207,7 +207,7 @@ fn any_other_change_leaves_the_story() {
     let mut page = Page::with_control(RATE);
     page.choose(0);
     page.does(Intent::Set(Setting::CONSUMERS, "1".to_owned()));
-    assert!(page.playback.is_off_the_story() && page.playback.control().is_none());
+    assert!(page.playback.has_left_lesson() && page.playback.control().is_none());
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     let mut page = Page::new(scenario.clone(), step);
     let control = page.playback.control().cloned()?;
     let is_of_story = matches!(input, ControlInput::Value(index) if page.playback.control_value() == Some(index));
-    let mut story = page.playback.runs.left.fork();
+    let mut scripted = page.playback.runs.left.fork();
     if let Answer::Refused(problem) = page.does(Intent::Control(input)) {
         return Some(format!("refused: {problem}"));
     }
@@ -248,15 +248,15 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
         return Some(format!("not done: {}", not_done.why));
     }
     // A longer timeout shows only when the shorter one has run out.
-    let end_us = at_us.max(story.now());
+    let end_us = at_us.max(scripted.now());
     page.does(Intent::GoTo(end_us));
-    story.act(Command::HoldScript).unwrap();
-    story.advance_to(end_us, || true);
+    scripted.act(Command::HoldScript).unwrap();
+    scripted.advance_to(end_us, || true);
     let metrics = |run: &Run| {
         let all = Measure::of_run(run.focus()).into_iter();
         all.filter(|(name, _)| *name != "events").collect::<Vec<_>>()
     };
-    (!is_of_story && metrics(page.playback.run()) == metrics(&story)).then(|| "it changes no figure".to_owned())
+    (!is_of_story && metrics(page.playback.run()) == metrics(&scripted)).then(|| "it changes no figure".to_owned())
 }
 
 /// The lessons whose controls are tried without the sweeps, too.

@@ -35,7 +35,7 @@ pub struct Trail {
 /// The paths of the records that a lesson highlights, and of the record that the user follows.
 #[derive(Debug, Clone, Default)]
 pub struct Trails {
-    story: Vec<Trail>,
+    highlighted: Vec<Trail>,
     followed: Option<Trail>,
     /// The topic whose next record is followed.
     awaited: Option<String>,
@@ -46,7 +46,10 @@ impl Trails {
 
     /// Returns the path of a record, or `None` if the record is not tracked.
     pub fn of(&self, id: RecordId) -> Option<&Trail> {
-        self.story.iter().chain(&self.followed).find(|trail| trail.id == id)
+        self.highlighted
+            .iter()
+            .chain(&self.followed)
+            .find(|trail| trail.id == id)
     }
 
     /// The record that the user follows.
@@ -66,20 +69,20 @@ impl Trails {
 
     /// Starts a trail for each record that the lesson highlights. A record whose key is not in the dictionary yet gets
     /// its trail in a later call.
-    pub(in crate::projections) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
-        for id in story
+    pub(in crate::projections) fn expect(&mut self, highlighted: &[RecordName], texts: &Dictionary) {
+        for id in highlighted
             .iter()
             .filter_map(|name| Some((texts.find_key(&name.subject)?, name.sequence)))
         {
-            if self.story.iter().all(|trail| trail.id != id) {
-                self.story.push(Trail { id, hops: Vec::new() });
+            if self.highlighted.iter().all(|trail| trail.id != id) {
+                self.highlighted.push(Trail { id, hops: Vec::new() });
             }
         }
     }
 
     #[inline]
     pub(super) fn is_wanted(&self) -> bool {
-        !self.story.is_empty() || self.followed.is_some() || self.awaited.is_some()
+        !self.highlighted.is_empty() || self.followed.is_some() || self.awaited.is_some()
     }
 
     pub(super) fn absorb(&mut self, event: &Event, hop: Option<(RecordId, Hop)>, region: Region, world: &World) {
@@ -118,7 +121,7 @@ impl Trails {
 
     fn add(&mut self, id: RecordId, region: Region, hop: Hop) {
         for trail in self
-            .story
+            .highlighted
             .iter_mut()
             .chain(&mut self.followed)
             .filter(|trail| trail.id == id)

@@ -60,10 +60,10 @@ impl Traffic {
         (self.work, self.detours, self.processed) = Default::default();
     }
 
-    /// Prepares for the next events, and must be called before they are absorbed. `story` lists the records that the
-    /// lesson highlights.
-    pub(super) fn prepare(&mut self, world: Focus, story: &[RecordName]) {
-        self.named.expect(story, world.dictionary());
+    /// Prepares for the next events, and must be called before they are absorbed. `highlighted` lists the records that
+    /// the lesson highlights.
+    pub(super) fn prepare(&mut self, world: Focus, highlighted: &[RecordName]) {
+        self.named.expect(highlighted, world.dictionary());
         self.routes.prepare(world);
         self.work.has_workers = world.group().application.workers > 1;
     }

@@ -48,10 +48,10 @@ impl NamedRecords {
         &self.records
     }
 
-    pub(super) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
-        if self.expected.len() < story.len() {
+    pub(super) fn expect(&mut self, highlighted: &[RecordName], texts: &Dictionary) {
+        if self.expected.len() < highlighted.len() {
             let found = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-            self.expected = story.iter().filter_map(found).collect();
+            self.expected = highlighted.iter().filter_map(found).collect();
             sort(&mut self.expected);
         }
     }

@@ -104,7 +104,7 @@ fn lane_name(lane: &FlowLane) -> String {
 fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
     match (&record.title, record.id) {
         (Some(title), _) => title.text.clone(),
-        (None, FlowRecordId::Record(id)) => model.story.name(id).label(),
+        (None, FlowRecordId::Record(id)) => model.highlights.name(id).label(),
         (None, FlowRecordId::Typed(..)) => "your key".to_owned(),
     }
 }

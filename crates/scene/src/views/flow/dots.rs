@@ -14,11 +14,11 @@ const WANTED: f64 = 0.7 * Samples::KEPT as f64;
 /// Adds the dots for the time `now`, which may be later than the scene's. A dot's position follows from when its record
 /// was sent or processed.
 pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
-    let (story, columns) = (&scene.model.story, &scene.columns);
-    if story.is_slow {
+    let (highlights, columns) = (&scene.model.highlights, &scene.columns);
+    if highlights.is_slow {
         return;
     }
-    let per_us = columns.size.0 / (1_000.0 * CROSSING_MS * story.speed);
+    let per_us = columns.size.0 / (1_000.0 * CROSSING_MS * highlights.speed);
     let longest = columns.lane.1 - columns.source;
     let on_the_way = scene.model.full_rate / 1e6 * longest / per_us;
     let level = (on_the_way / WANTED / (columns.size.0 / 900.0).min(1.0))
@@ -32,8 +32,8 @@ pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut
             on_line,
             width,
             sequence,
-            story.palette.colour(subject),
-            story.is_quiet(subject),
+            highlights.palette.colour(subject),
+            highlights.is_quiet(subject),
         ));
     };
     for sample in traffic.sent.newest(level).take_while(|sample| gone(sample) < longest) {

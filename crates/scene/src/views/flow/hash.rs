@@ -1,7 +1,7 @@
 //! The steps by which a key is hashed to its partition, as a chain of boxes below the picture. The numbers come from
 //! the engine's hash functions.
 
-use super::model::{FlowBand, FlowSource, Story};
+use super::model::{FlowBand, FlowHighlights, FlowSource};
 use crate::computation;
 use partitura_draw::Colour;
 use partitura_engine::apps::workload::KeyRule;
@@ -93,17 +93,17 @@ pub(super) fn is_keyless(world: Focus, sources: &[FlowSource]) -> bool {
 pub(super) fn chains(
     world: Focus,
     view: &ClusterView,
-    story: &Story,
+    highlights: &FlowHighlights,
     sources: &[FlowSource],
     typed: Option<&str>,
 ) -> Vec<HashChain> {
-    let palette = &story.palette;
+    let palette = &highlights.palette;
     let typed = typed.filter(|key| !key.is_empty());
     let keys: Vec<(Option<KeyId>, &str)> = match typed {
         Some(key) => vec![(world.dictionary().find_key(key), key)],
         None if is_keyless(world, sources) => Vec::new(),
         None => {
-            let keys = story_keys(story, sources).into_iter();
+            let keys = highlighted_keys(highlights, sources).into_iter();
             keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()
         }
     };
@@ -114,7 +114,7 @@ pub(super) fn chains(
     let is_alone = keys.len() * classes.len() == 1;
     let mut chains = Vec::new();
     for (subject, key) in keys {
-        let colour = subject.map_or(Colour::NONE, |subject| story.palette.colour(subject));
+        let colour = subject.map_or(Colour::NONE, |subject| highlights.palette.colour(subject));
         let name = subject.map(|subject| palette.text(subject)).filter(|name| *name != key);
         let all = classes
             .iter()
@@ -144,7 +144,7 @@ pub(super) fn conceal(chain: &mut HashChain) {
 
 /// Returns the (subject, key) pairs whose hashing is shown: those of the named records, else the first highlighted key,
 /// else the most frequent one.
-fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
+fn highlighted_keys(highlights: &FlowHighlights, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     /// How long each key of a subject with several keys is shown, in wall-clock time.
     const EACH_MS: f64 = 2_500.0;
     let whole = |subject, key| match key {
@@ -157,7 +157,7 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
         let mut bands = sources.iter().flat_map(|source| &source.bands);
         record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
     };
-    let named = story.named.iter().filter(has_band);
+    let named = highlights.named.iter().filter(has_band);
     let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| whole(record.id.0, record.key)).collect();
     named.dedup();
     named.truncate(2);
@@ -165,9 +165,11 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
         return named;
     }
     let own = sources.iter().filter(|source| source.subject.is_some());
-    let of_story = own.clone().find(|source| source.subject == story.keys.first().copied());
+    let highlighted = own
+        .clone()
+        .find(|source| source.subject == highlights.keys.first().copied());
     // Subject ids are ordered by frequency, most frequent first.
-    let Some(source) = of_story.or_else(|| own.min_by_key(|source| source.subject)) else {
+    let Some(source) = highlighted.or_else(|| own.min_by_key(|source| source.subject)) else {
         return Vec::new();
     };
     let keys = source
@@ -181,7 +183,7 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     if source.bands.is_empty() {
         keys.extend(source.subject.map(|subject| (subject, subject)));
     }
-    let turn = (story.age_ms(0) / EACH_MS) as usize;
+    let turn = (highlights.age_ms(0) / EACH_MS) as usize;
     keys.get(turn % keys.len().max(1)).copied().into_iter().collect()
 }
 

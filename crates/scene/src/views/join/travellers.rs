@@ -99,12 +99,12 @@ fn bounds_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Jou
 /// visible.
 pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
     let mut taken = BTreeMap::new();
-    let story = sheet.shown.palette.story();
-    let is_of_story = |journey: &&Journey| {
+    let featured_keys = sheet.shown.palette.highlighted_keys();
+    let is_highlighted = |journey: &&Journey| {
         let key = journey.id.0;
-        !sheet.is_quiet(key) && sheet.playback.is_lesson() && story.contains(&key) || is_named(sheet, journey)
+        !sheet.is_quiet(key) && sheet.playback.is_lesson() && featured_keys.contains(&key) || is_named(sheet, journey)
     };
-    for journey in scene.journeys.all.iter().filter(is_of_story) {
+    for journey in scene.journeys.all.iter().filter(is_highlighted) {
         for (from, to, progress) in scene.journeys.legs(journey) {
             let furthest: &mut f64 = taken.entry((journey.id.0, from, to)).or_default();
             *furthest = furthest.max(progress);

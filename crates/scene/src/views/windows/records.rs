@@ -42,7 +42,7 @@ impl Delivery<'_> {
     fn counted<'s>(&'s self, sheet: &'s Sheet) -> impl Iterator<Item = (u64, &'s Arrival, f64)> {
         let (count, known) = (self.window.count, &self.window.counted);
         (count - known.len() as u64..).zip(known).map(move |(number, record)| {
-            let is_slow = is_of_story(sheet, record);
+            let is_slow = is_highlighted(sheet, record);
             let travels = is_slow || count - number <= MAX_ON_THEIR_WAY as u64;
             let progress = if travels {
                 self.progress(sheet, record, is_slow)
@@ -104,7 +104,7 @@ impl Delivery<'_> {
         let (mut resting, mut shapes, mut travellers) = (Vec::new(), Vec::new(), Vec::new());
         for (number, record, progress) in self.counted(sheet) {
             let position = self.bucket.record_centre(number);
-            if is_of_story(sheet, record) {
+            if is_highlighted(sheet, record) {
                 let (way, side) = (
                     self.way(record, self.bucket.holding(position, self.large())),
                     self.large(),
@@ -144,7 +144,8 @@ impl Delivery<'_> {
             colour: palette.colour(subject),
             ..KeyMark::blank()
         };
-        Tile::new(tile_id(record.id, self.row as u16), mark, rect).quiet_if(!palette.story().contains(&subject))
+        Tile::new(tile_id(record.id, self.row as u16), mark, rect)
+            .quiet_if(!palette.highlighted_keys().contains(&subject))
     }
 
     /// Draws the last dropped records as a stack between this bucket and the next.
@@ -160,7 +161,7 @@ impl Delivery<'_> {
             let at = point_along(&way, progress);
             let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
             let is_last = number + 1 == dropped.len();
-            let has_trail = is_of_story(sheet, record) || is_recent && is_last;
+            let has_trail = is_highlighted(sheet, record) || is_recent && is_last;
             shapes.extend(has_trail.then(|| fault.stroke(3.0).path(trail(&way, progress))));
             if progress == 1.0 {
                 shapes.push(fault.fill().rect(around(position, side + 9.0, side + 9.0), 0.3 * side));
@@ -191,7 +192,7 @@ impl Delivery<'_> {
 
 /// Whether the user follows the record, or the step highlights it. A highlight still counts after the user has used the
 /// step's control.
-fn is_of_story(sheet: &Sheet, record: &Arrival) -> bool {
+fn is_highlighted(sheet: &Sheet, record: &Arrival) -> bool {
     let step = sheet.playback.step().filter(|_| sheet.playback.control_use().is_some());
     let pointers = step.into_iter().flat_map(|step| &step.highlight);
     let mut names = pointers.filter_map(|pointer| RecordName::from_target(&pointer.target));

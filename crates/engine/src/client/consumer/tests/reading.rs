@@ -35,7 +35,7 @@ fn a_poll_takes_at_most_max_poll_records_and_each_is_committed_before_the_next()
     }
     world.start(&[1], |config| config.max_poll_records = 10);
     world.pass(4 * SECOND);
-    let story: Vec<String> = world
+    let events: Vec<String> = world
         .facts(1)
         .filter_map(|fact| match fact {
             Fact::Polled { records } => Some(format!("poll {records}")),
@@ -53,7 +53,7 @@ fn a_poll_takes_at_most_max_poll_records_and_each_is_committed_before_the_next()
         "poll 5",
         "commit 35",
     ];
-    assert_eq!(story, polls);
+    assert_eq!(events, polls);
     assert_eq!(world.processed(0), (0..35).collect::<Vec<_>>());
 }
 

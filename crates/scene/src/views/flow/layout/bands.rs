@@ -197,7 +197,7 @@ impl FlowScene {
             .iter()
             .flat_map(|source| &source.bands)
             .any(|band| band.moved_from.is_some());
-        let stands_out = !source.is_quiet && !self.model.story.keys.is_empty();
+        let stands_out = !source.is_quiet && !self.model.highlights.keys.is_empty();
         let opacity = match (stands_out, source.is_quiet, any_moved) {
             (true, ..) => 0.62,
             (_, true, _) | (_, _, true) if ink != Ink::Edge => 0.36,
@@ -274,7 +274,7 @@ impl FlowScene {
                 columns.source - 8.0 - x,
                 width >= 34.0 || !self.model.has_keys || has_space,
             );
-            let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
+            let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.highlights.keys.is_empty());
             let name = text_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
             let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
             shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(space, &others)));
@@ -358,7 +358,7 @@ impl FlowScene {
     /// Returns the bounds of a lesson's target on the left of the picture: a key, the hash or the producers.
     pub(super) fn source_rect(&self, target: Target) -> Option<Rect> {
         let id = match target {
-            Target::Key(key) => format!("key-{}", self.model.story.palette.text(key)),
+            Target::Key(key) => format!("key-{}", self.model.highlights.palette.text(key)),
             _ if self.model.has_keys => "hash".to_owned(),
             _ => "producers".to_owned(),
         };

@@ -158,7 +158,7 @@ impl FlowScene {
             {
                 continue;
             }
-            let name = self.model.story.name(id);
+            let name = self.model.highlights.name(id);
             let title = record
                 .title
                 .as_ref()

@@ -117,7 +117,7 @@ impl FlowScene {
         let on_bar =
             (placed.pile_range.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
         // Moving records must not cover the number.
-        let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
+        let is_crossed = self.model.highlights.is_slow && placed.rect.h >= 34.0;
         for label in texts.iter().map(label) {
             let baseline = label.at.y;
             if label.width() <= back - left && !is_crossed {

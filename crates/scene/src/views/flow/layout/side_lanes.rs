@@ -101,7 +101,7 @@ impl FlowScene {
             .is_some_and(|lane| lane.tier.is_none() && lane.left > 0);
         // Each dead letter goes back to the partition of its key. If there are named records, draw only the arrows to
         // their partitions.
-        let named = &model.story.named;
+        let named = &model.highlights.named;
         let is_goal = |index: u16| named.is_empty() || named.iter().any(|record| record.partition == index);
         let lanes = self.lanes.iter().filter(|lane| lane.partition.is_some_and(is_goal));
         let goals = match self.redrive_lane() {

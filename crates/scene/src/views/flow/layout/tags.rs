@@ -88,7 +88,7 @@ impl FlowScene {
 
     /// Returns the bounds of everything that a lesson step can mark. Empty while nothing is marked.
     pub(in crate::views::flow) fn mark_bounds(&self) -> Vec<MarkBounds> {
-        let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
+        let (pointed, palette) = (&self.model.marks, &self.model.highlights.palette);
         if !pointed.is_marking && pointed.marks.is_empty() {
             return Vec::new();
         }

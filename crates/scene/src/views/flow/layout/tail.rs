@@ -131,7 +131,7 @@ impl FlowScene {
 
     fn draw_order(&mut self, records: &[FlowRecord]) {
         let (columns, left) = (self.columns, left_edge(&self.model));
-        let slot_count = self.model.story.named.len().max(records.len()).max(2);
+        let slot_count = self.model.highlights.named.len().max(records.len()).max(2);
         let pitch = ((columns.rows.1 - columns.rows.0) / slot_count as f64).min(84.0);
         let top = (columns.rows.0 + columns.rows.1 - pitch * slot_count as f64) / 2.0;
         let (mut shapes, mut tiles) = (Vec::new(), Vec::new());

@@ -1,6 +1,6 @@
 //! The consumers in the model: their utilisation, their last processed records, and the partitions that they read.
 
-use super::{FlowLane, Moment, Story, Tail};
+use super::{FlowHighlights, FlowLane, Moment, Tail};
 use crate::process::ProcessStatus;
 use crate::real_clients::{SHORT_NAME, client_name, consumer_name};
 use crate::target::Target;
@@ -56,7 +56,7 @@ pub(super) fn group_notice(moment: &Moment) -> Option<&'static str> {
 
 pub(super) fn consumers(
     moment: &Moment,
-    story: &Story,
+    highlights: &FlowHighlights,
     lanes: &[FlowLane],
     columns: &Columns,
     tail: Option<&Tail>,
@@ -69,7 +69,7 @@ pub(super) fn consumers(
                 .consumers
                 .iter()
                 .filter(|one| *one.group == *moment.view.group.id);
-            own.map(|one| consumer(moment, story, one, lanes)).collect()
+            own.map(|one| consumer(moment, highlights, one, lanes)).collect()
         }
     };
     let lane_of = |link: &FlowLink| lanes.iter().position(|lane| lane.partition == Some(link.partition));
@@ -107,7 +107,7 @@ pub(super) fn consumers(
         let last = moment.traffic.work.last(Handler::Node(node));
         let last = last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id)));
         consumer.records = last
-            .map(|record| handled(story, record, Station::Consumer(node)))
+            .map(|record| handled(highlights, record, Station::Consumer(node)))
             .collect();
     }
     if !rest.is_empty() {
@@ -130,13 +130,15 @@ pub(super) fn consumers(
     (consumers, links)
 }
 
-pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -> FlowRecord {
-    let mut shown = story.record(record.id, record.partition, station, record.sent_us);
+pub(super) fn handled(highlights: &FlowHighlights, record: &HandledRecord, station: Station) -> FlowRecord {
+    let mut shown = highlights.record(record.id, record.partition, station, record.sent_us);
     shown.look = match record.outcome {
         Outcome::Done => RecordLook::Plain,
         Outcome::Again => RecordLook::Again,
         // With many records, these symbols would only flicker.
-        Outcome::Late if shown.title.is_none() && (shown.is_quiet || !story.is_slow || !story.shows_order) => {
+        Outcome::Late
+            if shown.title.is_none() && (shown.is_quiet || !highlights.is_slow || !highlights.shows_order) =>
+        {
             RecordLook::Plain
         }
         Outcome::Late => RecordLook::Late,
@@ -147,7 +149,7 @@ pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -
 
 fn consumer(
     moment: &Moment,
-    story: &Story,
+    highlights: &FlowHighlights,
     consumer: &ConsumerView,
     lanes: &[FlowLane],
 ) -> (FlowConsumer, Vec<FlowLink>) {
@@ -213,7 +215,7 @@ fn consumer(
     };
     let in_hand = |task: &WorkerTask| {
         let id = (task.subject, task.sequence);
-        let mut record = story.record(id, task.partition.index, Station::Consumer(node), task.sent_us);
+        let mut record = highlights.record(id, task.partition.index, Station::Consumer(node), task.sent_us);
         record.look = if task.has_failed {
             RecordLook::Failed
         } else {

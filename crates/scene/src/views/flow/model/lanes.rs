@@ -1,6 +1,6 @@
 //! The partitions, each with the records that wait in it.
 
-use super::{FlowConsumer, Moment, Story, sources};
+use super::{FlowConsumer, FlowHighlights, Moment, sources};
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
@@ -63,7 +63,7 @@ impl FlowLane {
 
 /// Builds the lanes. If not all partitions fit, the highlighted and the worst ones come first, and the rest share a
 /// lane.
-pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<FlowLane> {
+pub(super) fn lanes(moment: &Moment, highlights: &FlowHighlights, columns: &Columns) -> Vec<FlowLane> {
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
     if partitions.len() > columns.max_lanes {
@@ -74,10 +74,10 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
             .key
             .as_deref()
             .and_then(|key| sources::partition_of(moment, key, count));
-        let named = story.named.iter().map(|record| record.partition);
-        let homes = story.keys.iter().flat_map(|key| {
+        let named = highlights.named.iter().map(|record| record.partition);
+        let homes = highlights.keys.iter().flat_map(|key| {
             [sources::first_partitions(moment), count]
-                .map(|count| sources::partition_of(moment, story.palette.text(*key), count))
+                .map(|count| sources::partition_of(moment, highlights.palette.text(*key), count))
         });
         let wanted: Vec<u16> = named.chain(typed).chain(homes.flatten()).collect();
         sort_by_cached_key(&mut partitions, |partition| {
@@ -95,7 +95,7 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
         && (moment.is_lesson() || columns.lane.1 - columns.lane.0 >= 300.0);
     let mut lanes: Vec<FlowLane> = partitions
         .iter()
-        .map(|one| lane(moment, story, one, has_marks))
+        .map(|one| lane(moment, highlights, one, has_marks))
         .collect();
     if moment.world.group().application.workers > 1 {
         // Workers can also skip records below the last offset that they have finished. Only the engine counts those.
@@ -147,7 +147,7 @@ fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> 
     Some(((record.subject, record.sequence), key, entry.batch.sent_us(index)))
 }
 
-fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bool) -> FlowLane {
+fn lane(moment: &Moment, highlights: &FlowHighlights, partition: &PartitionView, has_marks: bool) -> FlowLane {
     let (index, symptoms, work) = (partition.index, moment.symptoms, &moment.traffic.work);
     let is_closed = |symptom: &&Symptom| {
         symptom.kind.area() == SymptomArea::Writing
@@ -190,7 +190,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     };
     lane.newest = (log.start()..log.end()).last();
     if moment.shared.is_some() {
-        share(moment, story, log, index, &mut lane);
+        share(moment, highlights, log, index, &mut lane);
         return lane;
     }
     let mut front = partition.position.or(partition.committed).unwrap_or(0);
@@ -220,15 +220,15 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let first = record_at(log, front).filter(|_| lane.waiting > 0);
     lane.late_us = first.map_or(0, |(.., sent_us)| moment.now.saturating_sub(sent_us));
 
-    let named = story.named.iter().filter(|record| record.partition == index);
+    let named = highlights.named.iter().filter(|record| record.partition == index);
     let named = named
         .filter_map(|record| record.offset)
         .filter(|offset| *offset >= front && pile_index(*offset) >= Pile::MAX_TILES && !is_begun(offset));
     // A record above the high watermark cannot be read yet, but it is there.
-    let last = if story.is_slow { log.end() } else { end };
+    let last = if highlights.is_slow { log.end() } else { end };
     let first = successors(next_waiting(front), |offset| next_waiting(offset + 1)).take_while(|offset| *offset < last);
     for offset in first.take(Pile::MAX_TILES as usize).chain(named) {
-        let Some(mut record) = waiting_record(moment, story, log, index, offset) else {
+        let Some(mut record) = waiting_record(moment, highlights, log, index, offset) else {
             continue;
         };
         if offset - front < lane.again {
@@ -239,14 +239,14 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     // Uncommitted records are left out, because they have a bar of their own.
     lane.read = read(
         moment,
-        story,
+        highlights,
         log,
         front.saturating_sub(lane.uncommitted.unwrap_or(0).max(0) as u64),
     );
     if !is_begun(&front) {
         block(moment, index, front, &mut lane);
     }
-    let stripes = stripes(story, log, front, end).into_iter();
+    let stripes = stripes(highlights, log, front, end).into_iter();
     let stripes = stripes.filter(|(before, ..)| *before == 0 || !is_begun(&(front + before)));
     lane.stripes = stripes
         .map(|(before, colour, is_quiet)| (pile_index(front + before), colour, is_quiet))
@@ -256,29 +256,35 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
 
 /// Returns the last few consumed records before `end`, newest first. If they come too fast to follow, they update about
 /// once a second and omit their offsets, which would suggest a gap in the log.
-fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
+fn read(moment: &Moment, highlights: &FlowHighlights, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
     const MAX: u64 = 12;
-    let per_s = f64::from(moment.world.rate()) * story.speed / moment.view.partitions.len() as f64;
-    let stride = if story.is_slow {
+    let per_s = f64::from(moment.world.rate()) * highlights.speed / moment.view.partitions.len() as f64;
+    let stride = if highlights.is_slow {
         1
     } else {
         (per_s.min(1e9) as u64).next_power_of_two()
     };
     let end = (end - end % stride).max(end.min(log.start() + MAX));
     let record = |offset| {
-        let mark = story.palette.record_mark(record_at(log, offset)?.0);
+        let mark = highlights.palette.record_mark(record_at(log, offset)?.0);
         Some((mark, (stride == 1).then_some(offset)))
     };
     (end.saturating_sub(MAX)..end).rev().filter_map(record).collect()
 }
 
-fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset: Offset) -> Option<FlowRecord> {
+fn waiting_record(
+    moment: &Moment,
+    highlights: &FlowHighlights,
+    log: &Log,
+    index: u16,
+    offset: Offset,
+) -> Option<FlowRecord> {
     let (id, key, sent_us) = record_at(log, offset)?;
-    let mut record = story.record(id, index, Station::Lane, sent_us);
+    let mut record = highlights.record(id, index, Station::Lane, sent_us);
     (record.key, record.offset) = (Some(key), Some(offset));
     match moment.traffic.detours.get(id) {
         Some(detour) if detour.stage == RetryStage::Main => {
-            (record.came, record.travels) = ((Station::Dead, story.age_ms(detour.since_us)), true);
+            (record.came, record.travels) = ((Station::Dead, highlights.age_ms(detour.since_us)), true);
         }
         // The record is already in a retry topic, but its consumer has not moved on yet.
         Some(_) => return None,
@@ -314,30 +320,30 @@ fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
 
 /// Samples the offsets `front..end` for the stripes of a pile. The stride is a power of two, so each stripe keeps its
 /// record while the pile moves.
-fn stripes(story: &Story, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Colour, bool)> {
+fn stripes(highlights: &FlowHighlights, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Colour, bool)> {
     let stride = (end - front).div_ceil(FlowLane::STRIPES).next_power_of_two();
     let offsets = (front - front % stride..end).step_by(stride as usize);
     let stripe = |offset: Offset| {
         let subject = record_at(log, offset).map(|((subject, _), ..)| subject);
-        let colour = subject.map_or(Colour::NONE, |subject| story.palette.colour(subject));
+        let colour = subject.map_or(Colour::NONE, |subject| highlights.palette.colour(subject));
         (
             offset.saturating_sub(front),
             colour,
-            subject.is_none_or(|subject| story.is_quiet(subject)),
+            subject.is_none_or(|subject| highlights.is_quiet(subject)),
         )
     };
     offsets.map(stripe).collect()
 }
 
 /// Fills a lane with a share group's unfinished records. Members hold some of them under a lock (KIP-932).
-fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowLane) {
+fn share(moment: &Moment, highlights: &FlowHighlights, log: &Log, index: u16, lane: &mut FlowLane) {
     let Some(group) = moment.shared else { return };
     let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
         return;
     };
-    (lane.waiting, lane.read) = (state.lag, read(moment, story, log, state.start));
+    (lane.waiting, lane.read) = (state.lag, read(moment, highlights, log, state.start));
     let lock_us = moment.world.share_group_config(&group.id).record_lock_duration_us;
-    let last = if story.is_slow {
+    let last = if highlights.is_slow {
         log.end()
     } else {
         state.start + state.lag + u64::from(state.finished)
@@ -348,7 +354,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
             Some(shared) => matches!(shared.state, RecordState::Available | RecordState::Acquired),
             None => offset >= state.end,
         };
-        let record = waiting_record(moment, story, log, index, offset).filter(|_| is_open);
+        let record = waiting_record(moment, highlights, log, index, offset).filter(|_| is_open);
         let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Pile::MAX_TILES) else {
             continue;
         };
@@ -363,11 +369,16 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
         }
         lane.records.push((lane.records.len() as u64, record));
     }
-    lane.stripes = stripes(story, log, state.end.min(last), last);
+    lane.stripes = stripes(highlights, log, state.end.min(last), last);
 }
 
 /// Adds the records that are in flight to a lane and have no tile yet.
-pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLane], consumers: &[FlowConsumer]) {
+pub(super) fn add_travellers(
+    moment: &Moment,
+    highlights: &FlowHighlights,
+    lanes: &mut [FlowLane],
+    consumers: &[FlowConsumer],
+) {
     /// The wall-clock time that a record takes to reach its pile.
     const WAY_MS: f64 = 1_400.0;
     const MAX_ARRIVING: u64 = 6;
@@ -377,7 +388,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
         let Some(index) = lane.partition else { continue };
         let is_new = |id, lane: &FlowLane| {
             let mut placed = lane.records.iter().map(|(_, record)| record).chain(&lane.arriving);
-            let is_listed = story
+            let is_listed = highlights
                 .named
                 .iter()
                 .any(|record| record.id == id && record.handled.is_some());
@@ -389,10 +400,10 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             .traffic
             .sent
             .newest(0)
-            .filter(|sample| story.is_slow && sample.partition == index);
+            .filter(|sample| highlights.is_slow && sample.partition == index);
         let unanswered = moment.traffic.unanswered(index);
         for (newer, sample) in (0..).zip(sent) {
-            let mut record = story.record(sample.id, index, Station::Producer, sample.at_us);
+            let mut record = highlights.record(sample.id, index, Station::Producer, sample.at_us);
             record.key = Some(sample.key);
             if !is_new(sample.id, lane) {
                 continue;
@@ -420,19 +431,19 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                 .chain(&lane.arriving)
                 .all(|record| record.id != FlowRecordId::Record(id))
             {
-                let mut record = story.record(id, index, Station::Producer, detour.since_us);
+                let mut record = highlights.record(id, index, Station::Producer, detour.since_us);
                 (record.came.0, record.travels) = (Station::Dead, true);
                 lane.arriving.push(record);
             }
         }
-        let unstored = story
+        let unstored = highlights
             .named
             .iter()
             .filter(|record| record.partition == index && record.offset.is_none());
         for named in unstored {
             if is_new(named.id, lane) {
                 lane.arriving
-                    .insert(0, story.record(named.id, index, Station::Producer, named.sent_us));
+                    .insert(0, highlights.record(named.id, index, Station::Producer, named.sent_us));
             }
         }
     }

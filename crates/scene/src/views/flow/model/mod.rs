@@ -2,19 +2,19 @@
 //! them.
 
 mod consumers;
+mod highlights;
 mod lanes;
 mod retries;
 mod senders;
 mod sources;
-mod story;
 mod tail;
 
 pub(super) use consumers::{FlowConsumer, FlowLink};
+pub(super) use highlights::FlowHighlights;
 pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
 pub(super) use senders::FlowSender;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};
-pub(super) use story::Story;
 pub(super) use tail::{FlowDatabase, FlowSum, Tail};
 
 use super::columns::{Columns, Extras};
@@ -37,7 +37,7 @@ use std::rc::Rc;
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct FlowModel {
     pub(super) columns: Columns,
-    pub(super) story: Story,
+    pub(super) highlights: FlowHighlights,
     pub(super) topic: String,
     pub(super) partitions: u16,
     /// The name of the group, and its state unless that is stable.
@@ -123,9 +123,9 @@ impl FlowModel {
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
         };
         let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
-        let story = Story::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
-        let tail = Tail::new(&moment, &story);
-        let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
+        let highlights = FlowHighlights::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
+        let tail = Tail::new(&moment, &highlights);
+        let side_lanes = retries::side_lanes(&moment, &highlights, tail.as_ref());
         // A share group hides the keys, because its members need the space for their many links.
         let keys = moment.draws(Detail::Hash) && moment.shared.is_none();
         let extras = Extras {
@@ -161,14 +161,14 @@ impl FlowModel {
         let usual_rate = usual_rate(world);
         // Less than a second's worth of records; at a low rate, several seconds' worth.
         let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
-        let mut lanes = lanes::lanes(&moment, &story, &columns);
-        let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
-        lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
-        let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);
+        let mut lanes = lanes::lanes(&moment, &highlights, &columns);
+        let (consumers, links) = consumers::consumers(&moment, &highlights, &lanes, &columns, tail.as_ref());
+        lanes::add_travellers(&moment, &highlights, &mut lanes, &consumers);
+        let sources = sources::sources(&moment, &highlights, &lanes, &columns, extras.keys);
         let senders = extras.senders.then(|| senders::senders(&moment, &sources)).flatten();
         let hash = extras
             .keys
-            .then(|| hash::chains(world, &view, &story, &sources, request.choices.key.as_deref()));
+            .then(|| hash::chains(world, &view, &highlights, &sources, request.choices.key.as_deref()));
         let mut hash = hash.unwrap_or_default();
         hash.iter_mut()
             .filter(|_| request.playback.is_asking())
@@ -213,7 +213,7 @@ impl FlowModel {
             hash_height,
             has_hash_steps: request.choices.has_hash_steps,
             is_preview: request.choices.is_preview,
-            story,
+            highlights,
             senders: senders.unwrap_or_default(),
             sources,
             typed,

@@ -1,7 +1,7 @@
 //! The retry topics and the dead-letter topic, as lanes below those of the topic.
 
 use super::consumers::handled;
-use super::{Moment, Story, Tail};
+use super::{FlowHighlights, Moment, Tail};
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
@@ -39,7 +39,7 @@ impl SideLane {
     }
 }
 
-pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) -> Vec<SideLane> {
+pub(super) fn side_lanes(moment: &Moment, highlights: &FlowHighlights, tail: Option<&Tail>) -> Vec<SideLane> {
     let roles = moment.world.group().side_roles();
     if roles.is_empty() || moment.shared.is_some() {
         return Vec::new();
@@ -64,8 +64,8 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
         let is_few = here.len() <= SideLane::LARGE;
         // Sample by sequence number, so that the sample is stable from one frame to the next.
         let stride = here.len().div_ceil(SideLane::MAX).next_power_of_two() as u32;
-        here.retain(|(id, _)| id.1 % stride == 0 || story.named.iter().any(|record| record.id == *id));
-        let shown = here.iter().map(|(id, detour)| waiting(story, *id, detour, is_few));
+        here.retain(|(id, _)| id.1 % stride == 0 || highlights.named.iter().any(|record| record.id == *id));
+        let shown = here.iter().map(|(id, detour)| waiting(highlights, *id, detour, is_few));
         let mut lane = SideLane {
             tier: tier.map(|tier| (tier.tier, tier.delay_us)),
             topic: moment.world.topic_for(role),
@@ -81,8 +81,8 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
             (lane.entered, lane.left) = (before.sent_on + before.followed, ways(role).processed);
             let last = moment.traffic.work.last(Handler::Tier(tier));
             for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {
-                let mut shown = handled(story, record, Station::RetryDone(tier));
-                shown.came = (Station::Retry(tier), story.age_ms(record.at_us));
+                let mut shown = handled(highlights, record, Station::RetryDone(tier));
+                shown.came = (Station::Retry(tier), highlights.age_ms(record.at_us));
                 shown.travels |= is_few;
                 lane.handled.push(shown);
             }
@@ -92,15 +92,15 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
     roles.into_iter().map(lane).collect()
 }
 
-fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, FlowRecord) {
+fn waiting(highlights: &FlowHighlights, id: RecordId, detour: &Detour, is_few: bool) -> (f64, FlowRecord) {
     let station = |location| match location {
         RetryStage::Main => Station::Lane,
         RetryStage::Tier(tier) => Station::Retry(tier),
         RetryStage::Dead => Station::Dead,
     };
-    let mut record = story.record(id, detour.partition, station(detour.stage), detour.since_us);
-    record.came = (station(detour.from), story.age_ms(detour.since_us));
-    (record.travels, record.is_quiet) = (true, record.title.is_none() && !story.named.is_empty());
+    let mut record = highlights.record(id, detour.partition, station(detour.stage), detour.since_us);
+    record.came = (station(detour.from), highlights.age_ms(detour.since_us));
+    (record.travels, record.is_quiet) = (true, record.title.is_none() && !highlights.named.is_empty());
     record.look = match detour.stage {
         RetryStage::Dead => RecordLook::Dead,
         _ if detour.follows => RecordLook::Plain,
@@ -108,7 +108,7 @@ fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, 
     };
     let (whole, left) = (
         detour.due_us.saturating_sub(detour.since_us),
-        detour.due_us.saturating_sub(story.now),
+        detour.due_us.saturating_sub(highlights.now),
     );
     let share_left = left as f64 / whole.max(1) as f64;
     if detour.stage != RetryStage::Dead && (is_few || record.title.is_some()) {

@@ -1,6 +1,6 @@
 //! The keys on the left, and the bands that lead from them to the lanes.
 
-use super::{FlowLane, Moment, Story};
+use super::{FlowHighlights, FlowLane, Moment};
 use crate::real_clients::producer_names;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::hash::partitioners;
@@ -105,14 +105,14 @@ pub(super) fn first_partitions(moment: &Moment) -> u16 {
 
 pub(super) fn sources(
     moment: &Moment,
-    story: &Story,
+    highlights: &FlowHighlights,
     lanes: &[FlowLane],
     columns: &Columns,
     has_keys: bool,
 ) -> Vec<FlowSource> {
     let routes: Vec<Route> = moment.traffic.routes.all(moment.now).collect();
     let (subjects, left_out) = match has_keys {
-        true => subjects(moment, story, &routes, columns.max_keys),
+        true => subjects(moment, highlights, &routes, columns.max_keys),
         false => (Vec::new(), 0),
     };
     let lane_of = |partition| {
@@ -137,9 +137,9 @@ pub(super) fn sources(
         let band = |(&(_, lane, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
             let is_one_key = matches!(key, RouteKey::Own | RouteKey::Part(_));
             let is_alone = is_one_key && own.clone().filter(|((.., other), _)| *other == key).count() == 1;
-            let name = subject.map_or("", |subject| story.palette.text(subject));
+            let name = subject.map_or("", |subject| highlights.palette.text(subject));
             let text = match key {
-                RouteKey::Part(key) => story.palette.text(key),
+                RouteKey::Part(key) => highlights.palette.text(key),
                 _ => name,
             };
             FlowBand {
@@ -150,7 +150,7 @@ pub(super) fn sources(
                 },
                 lane,
                 per_s,
-                is_idle: key == RouteKey::None && story.speed <= 0.2 && !current.contains(&Some(lane)),
+                is_idle: key == RouteKey::None && highlights.speed <= 0.2 && !current.contains(&Some(lane)),
                 suffix: suffix(name, text),
                 moved_from: lanes[lane]
                     .partition
@@ -161,14 +161,14 @@ pub(super) fn sources(
         FlowSource {
             subject,
             name: match subject {
-                Some(subject) => story.palette.text(subject).to_owned(),
+                Some(subject) => highlights.palette.text(subject).to_owned(),
                 None if !has_keys => producer_names(moment.world)
                     .unwrap_or_else(|| counted(moment.view.producers.len() as u64, "producer")),
                 None if left_out == 0 => "other keys".to_owned(),
                 None => format!("{left_out} more"),
             },
-            mark: subject.map_or_else(KeyMark::blank, |subject| story.palette.mark(subject)),
-            is_quiet: subject.is_none_or(|subject| story.is_quiet(subject)),
+            mark: subject.map_or_else(KeyMark::blank, |subject| highlights.palette.mark(subject)),
+            is_quiet: subject.is_none_or(|subject| highlights.is_quiet(subject)),
             bands: own.clone().map(band).collect(),
         }
     };
@@ -193,28 +193,28 @@ fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
 }
 
 /// Returns the subjects (unsalted keys) that get a row, from top to bottom, and the number left out.
-fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
+fn subjects(moment: &Moment, highlights: &FlowHighlights, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
     let workload = moment.world.keys();
     let has_slot = |subject: &KeyId| moment.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_slot).collect();
     let unplaced = workload.len() - subjects.len();
     for subject in routes.iter().filter_map(|route| route.subject) {
-        if !subjects.contains(&subject) && (unplaced == 0 || story.keys.contains(&subject)) {
+        if !subjects.contains(&subject) && (unplaced == 0 || highlights.keys.contains(&subject)) {
             subjects.push(subject);
         }
     }
     let all = subjects.len() + unplaced;
-    let is_new = |key: &str| subjects.iter().all(|subject| story.palette.text(*subject) != key);
+    let is_new = |key: &str| subjects.iter().all(|subject| highlights.palette.text(*subject) != key);
     let most = most - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
     if all > most {
         // The workload lists its most frequent subjects first.
-        sort_by_key(&mut subjects, |subject| !story.keys.contains(subject));
+        sort_by_key(&mut subjects, |subject| !highlights.keys.contains(subject));
         subjects.truncate(most - 1);
     }
     // Sort by initial partition, so that few bands cross at first and a key that moves later stands out.
     let first = first_partitions(moment);
     sort_by_cached_key(&mut subjects, |subject| {
-        (partition_of(moment, story.palette.text(*subject), first), *subject)
+        (partition_of(moment, highlights.palette.text(*subject), first), *subject)
     });
     let left_out = all - subjects.len();
     (subjects, left_out)

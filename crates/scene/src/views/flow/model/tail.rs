@@ -3,7 +3,7 @@
 
 use super::consumers::handled;
 use super::sources::suffix;
-use super::{Moment, Story};
+use super::{FlowHighlights, Moment};
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{KeyMark, RecordLook};
 use partitura_engine::base::{KeyId, NodeId};
@@ -55,7 +55,7 @@ pub(in crate::views::flow) struct ConsumerCounts {
 }
 
 impl Tail {
-    pub(super) fn new(moment: &Moment, story: &Story) -> Option<Self> {
+    pub(super) fn new(moment: &Moment, highlights: &FlowHighlights) -> Option<Self> {
         if moment.shared.is_some() {
             return None;
         }
@@ -71,15 +71,15 @@ impl Tail {
         if is_down || is_asked(Detail::Service) {
             return Some(Self::Service { is_down });
         }
-        let has_names = moment.draws(Detail::Order) && story.named.len() > 1;
+        let has_names = moment.draws(Detail::Order) && highlights.named.len() > 1;
         if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
-            return Some(Self::Order(order(story)));
+            return Some(Self::Order(order(highlights)));
         }
         let routes = moment.traffic.routes.all(moment.now);
         let mut split = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
         let split = split.find_map(|route| route.subject);
         let subject = match moment.is_lesson() {
-            true => story
+            true => highlights
                 .keys
                 .first()
                 .copied()
@@ -89,7 +89,7 @@ impl Tail {
             false => split.filter(|_| moment.request.size.0 >= 760.0),
         };
         let subject = subject.filter(|_| moment.draws(Detail::Sum))?;
-        Some(Self::Sum(sum(moment, story, subject)))
+        Some(Self::Sum(sum(moment, highlights, subject)))
     }
 
     /// Whether the record is in the read order list, and so has its tile there.
@@ -98,9 +98,9 @@ impl Tail {
     }
 }
 
-fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
+fn sum(moment: &Moment, highlights: &FlowHighlights, subject: KeyId) -> FlowSum {
     let slot = moment.traffic.routes.index_of(subject);
-    let name = story.palette.text(subject);
+    let name = highlights.palette.text(subject);
     let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
     let partial: Vec<PartialCount> = if has_few_keys {
         moment.world.reads().partial_counts(subject).collect()
@@ -115,7 +115,7 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
         let mut parts: Vec<(String, u64)> = own
             .map(|part| {
                 (
-                    suffix(name, story.palette.text(part.key)).unwrap_or_default(),
+                    suffix(name, highlights.palette.text(part.key)).unwrap_or_default(),
                     part.count,
                 )
             })
@@ -128,23 +128,27 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
     let counts = moment.view.consumers.iter().filter_map(|consumer| count(consumer.node));
     FlowSum {
         name: name.to_owned(),
-        mark: story.palette.mark(subject),
+        mark: highlights.palette.mark(subject),
         counts: counts.collect(),
         total: moment.world.reads().total_about(subject).0,
         sent: (!moment.request.playback.is_asking()).then(|| moment.world.writes().about(subject).sent),
     }
 }
 
-fn order(story: &Story) -> Vec<FlowRecord> {
-    let mut read: Vec<&NamedRecord> = story.named.iter().filter(|record| record.handled.is_some()).collect();
+fn order(highlights: &FlowHighlights) -> Vec<FlowRecord> {
+    let mut read: Vec<&NamedRecord> = highlights
+        .named
+        .iter()
+        .filter(|record| record.handled.is_some())
+        .collect();
     sort_by_key(&mut read, |record| record.turn);
     let listed = |named: &&NamedRecord| {
         let (handler, record) = named.handled?;
         let mut shown = match handler {
-            Handler::Node(node) => handled(story, &record, Station::Listed(node)),
+            Handler::Node(node) => handled(highlights, &record, Station::Listed(node)),
             Handler::Tier(tier) => FlowRecord {
-                came: (Station::Retry(tier), story.age_ms(record.at_us)),
-                ..handled(story, &record, Station::RetryDone(tier))
+                came: (Station::Retry(tier), highlights.age_ms(record.at_us)),
+                ..handled(highlights, &record, Station::RetryDone(tier))
             },
         };
         // A record only counts as late relative to the other records in the list.

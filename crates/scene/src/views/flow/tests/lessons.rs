@@ -21,13 +21,19 @@ fn faults(scene: &FlowScene) -> Vec<String> {
         .flat_map(|layer| layer.shapes.iter())
         .chain(&scene.labels);
     let mut faults = text_faults(shapes.cloned().chain(names), sheet);
-    for record in scene.model.story.named.iter().filter(|record| record.handled.is_none()) {
+    for record in scene
+        .model
+        .highlights
+        .named
+        .iter()
+        .filter(|record| record.handled.is_none())
+    {
         let mut tiles = scene.tiles.iter().filter(|tile| record_of(tile) == Some(record.id));
         let is_seen = |tile: &Tile| sheet.contains(&tile.rect) && !tile.merges && tile.callout.is_some();
         if !tiles.next().is_some_and(is_seen) || tiles.next().is_some() {
             faults.push(format!(
                 "{} is not in view once",
-                scene.model.story.name(record.id).label()
+                scene.model.highlights.name(record.id).label()
             ));
         }
     }

@@ -14,7 +14,7 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
         let model = model_with(playback, WIDE, None);
         motion
             .at(wall_ms, false, true)
-            .begin(WIDE, model.story.now, model.story.speed);
+            .begin(WIDE, model.highlights.now, model.highlights.speed);
         let scene = FlowScene::new(&model, &mut motion);
         motion.end();
         sprites.follow_tiles(WIDE, &scene.tiles, true, |from, tile| scene.way_from(from, tile));

@@ -108,7 +108,7 @@ fn the_hash_is_that_of_the_salted_key() {
     let playback = open_step("celebrity-ad", 4, 34_769_000);
     let model = model_with(&playback, WIDE, None);
     assert_eq!(model.hash.len(), 2);
-    for (chain, record) in model.hash.iter().zip(&model.story.named) {
+    for (chain, record) in model.hash.iter().zip(&model.highlights.named) {
         let key = chain.boxes[0].result.trim_matches('"');
         assert!(key.starts_with("ad-1#"), "{key}");
         assert_eq!(partition_of(key, 6), record.partition);

@@ -17,7 +17,7 @@ const FOLLOWED_PER_S: f64 = 16.0;
 const MAX_NAMED: usize = 5;
 
 #[derive(Debug, Clone, PartialEq)]
-pub(in crate::views::flow) struct Story {
+pub(in crate::views::flow) struct FlowHighlights {
     pub(in crate::views::flow) palette: Rc<Palette>,
     /// The highlighted keys. If there are none, no key is dimmed.
     pub(in crate::views::flow) keys: Vec<KeyId>,
@@ -33,7 +33,7 @@ pub(in crate::views::flow) struct Story {
     pub(in crate::views::flow) is_slow: bool,
 }
 
-impl Story {
+impl FlowHighlights {
     pub(super) fn new(moment: &Moment, rate: f64, speed: f64) -> Self {
         let (request, texts) = (moment.request, moment.world.dictionary());
         let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
@@ -126,7 +126,7 @@ impl Story {
             None => Vec::new(),
         };
         if keys.is_empty() && moment.is_lesson() && request.choices.key.as_deref().is_none() {
-            keys = palette.story().to_vec();
+            keys = palette.highlighted_keys().to_vec();
         }
         // The configured rate is steady, unlike the measured one. It is too low only if other parts of the run write to
         // the topic.
