@@ -41,7 +41,7 @@ fn row(
     on_choose: &Callback<ChosenValues>,
 ) -> Html {
     let control = match control {
-        ChoiceControl::Number { value, most } => stepper(label, setting, *value, *most, on_choose),
+        ChoiceControl::Number { value, max } => stepper(label, setting, *value, *max, on_choose),
         ChoiceControl::List { options, current } => {
             let entries = options.iter().enumerate();
             let entries: Vec<_> = entries
@@ -69,13 +69,13 @@ fn stepper(
     label: &'static str,
     setting: &'static Setting,
     value: u64,
-    most: u64,
+    max: u64,
     on_choose: &Callback<ChosenValues>,
 ) -> Html {
     let step = |sign: &'static str, word: &str, to: u64| {
         button("ghost square", format!("{}-{setting}", word.to_lowercase()))
             .label(format!("{word}: {label}"))
-            .disabled(to == 0 || to > most.max(value))
+            .disabled(to == 0 || to > max.max(value))
             .on(on_choose.reform(move |_| vec![(setting, to.to_string())]))
             .text(sign)
     };

@@ -111,7 +111,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     });
     let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
     let budget = known().find_map(|(_, requirement)| match requirement.test {
-        RequirementTest::Cost(most) => Some(format!(" of {}", dollars(most))),
+        RequirementTest::Cost(max_cost) => Some(format!(" of {}", dollars(max_cost))),
         RequirementTest::Played { .. } => None,
     });
     let budget = budget.unwrap_or_default();

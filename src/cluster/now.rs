@@ -21,8 +21,8 @@ pub fn NowSection(SectionProps { report, .. }: &SectionProps) -> Html {
         return Html::default();
     }
     let brokers = BrokerReplicas::all(&report.state);
-    let most = brokers.iter().map(BrokerReplicas::total).max().unwrap_or(0);
-    let per_square = most
+    let max_replicas = brokers.iter().map(BrokerReplicas::total).max().unwrap_or(0);
+    let per_square = max_replicas
         .div_ceil(SQUARES_IN_A_ROW * if brokers.len() > FEW_BROKERS { 1 } else { MAX_ROWS })
         .max(1);
     let inside = html! {

@@ -34,7 +34,7 @@ fn labelled(label: &AttrValue, control: Html) -> Html {
 
 #[partitura_component::component]
 pub fn TextField(props: &FieldProps) -> Html {
-    let (name, max_length) = (props.name.clone(), props.max_length.map(|most| most.to_string()));
+    let (name, max_length) = (props.name.clone(), props.max_length.map(|max| max.to_string()));
     let onchange = props.on_change.reform(drop);
     let text_of_area = |event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value();
     let text_of_input = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();

@@ -34,15 +34,16 @@ impl PartitionList {
         found.map_or(&[], |(_, indexes)| indexes)
     }
 
-    /// Returns a line such as `orders: P0, P4, P5` for each of the first `most` topics, with up to 3 × `most`
-    /// partitions per line. The flag says whether anything was left out.
-    pub fn lines(&self, most: usize) -> (Vec<String>, bool) {
-        let max_indexes = most.saturating_mul(3);
+    /// Returns a line such as `orders: P0, P4, P5` for each of the first `max_topics` topics, with up to 3 ×
+    /// `max_topics` partitions per line. The flag says whether anything was left out.
+    pub fn lines(&self, max_topics: usize) -> (Vec<String>, bool) {
+        let max_indexes = max_topics.saturating_mul(3);
         let line = |(topic, indexes): &(String, Vec<u32>)| {
             let more = if indexes.len() > max_indexes { ", …" } else { "" };
             format!("{topic}: P{}{more}", joined(indexes.iter().take(max_indexes), ", P"))
         };
-        let is_cut = self.topics.len() > most || self.topics.iter().any(|(_, indexes)| indexes.len() > max_indexes);
-        (self.topics.iter().take(most).map(line).collect(), is_cut)
+        let is_cut =
+            self.topics.len() > max_topics || self.topics.iter().any(|(_, indexes)| indexes.len() > max_indexes);
+        (self.topics.iter().take(max_topics).map(line).collect(), is_cut)
     }
 }

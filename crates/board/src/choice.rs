@@ -22,12 +22,12 @@ pub struct Choice {
 /// The input control of a design choice: a number or a list of options.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ChoiceControl {
-    /// A number from 1 to `most`.
+    /// A number from 1 to `max`.
     Number {
         /// The current value.
         value: u64,
         /// The maximum value.
-        most: u64,
+        max: u64,
     },
     /// A selection from a list. A value that was set in *All settings* and is not in the list is added to it.
     List {
@@ -70,7 +70,7 @@ impl Chooser<'_> {
         self.run.value_of(&ScopedSetting { setting, of })
     }
 
-    pub(super) fn number(&self, label: &'static str, setting: &'static Setting, most: u64) -> Choice {
+    pub(super) fn number(&self, label: &'static str, setting: &'static Setting, max: u64) -> Choice {
         let mut value = self.value(setting).parse().unwrap_or(0);
         // The run may have added partitions.
         if setting == Setting::PARTITIONS {
@@ -81,7 +81,7 @@ impl Chooser<'_> {
             label,
             setting,
             note: self.note(setting),
-            control: ChoiceControl::Number { value, most },
+            control: ChoiceControl::Number { value, max },
         }
     }
 

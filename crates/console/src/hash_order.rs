@@ -29,10 +29,10 @@ impl std::fmt::Display for TopicPartition {
     }
 }
 
-/// Returns the bucket index of `hash` in a Java `HashMap` with `entries` entries and at least `least` buckets.
-pub(crate) fn bucket(hash: i32, entries: usize, least: usize) -> usize {
+/// Returns the bucket index of `hash` in a Java `HashMap` with `entries` entries and at least `min_buckets` buckets.
+pub(crate) fn bucket(hash: i32, entries: usize, min_buckets: usize) -> usize {
     // A `HashMap` has a load factor of 0.75, and its number of buckets is a power of two.
-    let size = (entries * 4).div_ceil(3).next_power_of_two().max(least);
+    let size = (entries * 4).div_ceil(3).next_power_of_two().max(min_buckets);
     let hash = hash.cast_unsigned();
     // A `HashMap` mixes the high bits of a hash into the low bits that select the bucket.
     (hash ^ (hash >> 16)) as usize & (size - 1)

@@ -6,10 +6,10 @@
 pub(crate) fn spaced(columns: &str, rows: &[Vec<String>]) -> String {
     let (mut header, mut widths) = (Vec::new(), Vec::new());
     for (index, column) in columns.split('|').enumerate() {
-        let (name, least) = column.split_once([':', '=']).unwrap_or((column, "0"));
+        let (name, min_width) = column.split_once([':', '=']).unwrap_or((column, "0"));
         let longest = if column.contains(':') { longest(rows, index) } else { 0 };
         header.push(name.to_owned());
-        widths.push(longest.max(least.parse().unwrap_or(0)));
+        widths.push(longest.max(min_width.parse().unwrap_or(0)));
     }
     lines(&header, rows, &widths, " ", "\n")
 }

@@ -75,10 +75,10 @@ impl Motion {
     }
 
     /// Applies hysteresis to a measurement: returns the value kept for `part`, unless `value` differs from it by more
-    /// than 7 % and by more than `least`. A change to or from 0, or while the run is paused, always passes.
-    pub fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
+    /// than 7 % and by more than `min_change`. A change to or from 0, or while the run is paused, always passes.
+    pub fn settle(&mut self, part: impl Hash, value: f64, min_change: f64) -> f64 {
         let (kept, is_used) = self.settled.entry(id(part)).or_insert((value, true));
-        if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > least.max(0.07 * value) {
+        if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > min_change.max(0.07 * value) {
             *kept = value;
         }
         *is_used = true;

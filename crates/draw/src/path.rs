@@ -95,8 +95,8 @@ impl PathData {
                 let ((from, from_width), (to, to_width)) = (along(index - 1), along(index));
                 // On a slope the two edges move apart sideways, so that the ribbon keeps its width.
                 let slope = ((to.y - from.y) / (to.x - from.x)).clamp(-1.1, 1.1);
-                let most = (to.x - from.x).abs() / 4.0;
-                let shift = (-side * from_width.min(to_width) * slope).clamp(-most, most);
+                let max_shift = (to.x - from.x).abs() / 4.0;
+                let shift = (-side * from_width.min(to_width) * slope).clamp(-max_shift, max_shift);
                 let middle = (from.x + to.x) / 2.0 + if shift.is_finite() { shift } else { 0.0 };
                 let (from_y, to_y) = (from.y + side * from_width, to.y + side * to_width);
                 if (from_y - to_y).abs() < 0.05 {

@@ -273,7 +273,7 @@ fn the_merge_step_puts_salted_records_back_in_order() {
     finish(&mut world);
     assert!(world.first().reads().out_of_order > 0, "salting breaks the order");
     let merge = world.first().reads().merge_metrics(world.now()).unwrap();
-    assert!(merge.most_held > 0 && merge.longest_delay_us > 0);
+    assert!(merge.max_held > 0 && merge.longest_delay_us > 0);
     assert_eq!(merge.released, world.first().reads().processed);
     assert_eq!((merge.held, merge.out_of_order, merge.given_up), (0, 0, 0));
     assert_eq!(

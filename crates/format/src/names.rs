@@ -5,19 +5,19 @@ use crate::shortened;
 /// The maximum number of characters kept on each side of the index at which two names differ.
 const WORD: usize = 11;
 
-/// Shortens `name` to at most `most` characters, and keeps the words in which it differs from `others`:
+/// Shortens `name` to at most `max_chars` characters, and keeps the words in which it differs from `others`:
 /// `count-KS…changelog`. If its start already distinguishes it from all of them, this equals [`shortened`]. `others`
 /// may contain `name` itself.
 #[must_use]
-pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
+pub fn shortened_among(name: &str, others: &[&str], max_chars: usize) -> String {
     let letters: Vec<char> = name.chars().collect();
-    if letters.len() <= most {
+    if letters.len() <= max_chars {
         return name.to_owned();
     }
     let last = letters.len() - 1;
     let differences: Vec<usize> = differences(name, others).map(|index| index.min(last)).collect();
-    if differences.iter().all(|index| index + 1 < most) {
-        return shortened(name, most);
+    if differences.iter().all(|index| index + 1 < max_chars) {
+        return shortened(name, max_chars);
     }
     let mut is_kept = vec![false; letters.len()];
     let mut length = 1;
@@ -25,7 +25,7 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
         // Each run of dropped characters becomes one `…`. Keeping a character splits, shortens or removes such a run.
         let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));
         let longer = length + is_gap(index.wrapping_sub(1)) + is_gap(index + 1);
-        if !is_kept[index] && longer <= most {
+        if !is_kept[index] && longer <= max_chars {
             (is_kept[index], length) = (true, longer);
         }
     };
@@ -40,12 +40,12 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
                 keep(index - distance);
             }
             // The rest of a word in the first half is kept below, with the start of the name, if there is space.
-            if index >= most / 2 && is_word(index + 1, index + distance + 1) {
+            if index >= max_chars / 2 && is_word(index + 1, index + distance + 1) {
                 keep(index + distance);
             }
         }
     }
-    (0..most).for_each(keep);
+    (0..max_chars).for_each(keep);
     let mut short = String::new();
     for (index, letter) in letters.iter().enumerate() {
         if is_kept[index] {

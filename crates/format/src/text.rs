@@ -9,11 +9,11 @@ pub fn listed(things: impl IntoIterator<Item = impl Display>) -> String {
     listed_up_to(usize::MAX, things)
 }
 
-/// Lists up to `most` items, and counts the rest: `a, b and 3 more`.
+/// Lists up to `max_items` items, and counts the rest: `a, b and 3 more`.
 #[must_use]
-pub fn listed_up_to(most: usize, things: impl IntoIterator<Item = impl Display>) -> String {
+pub fn listed_up_to(max_items: usize, things: impl IntoIterator<Item = impl Display>) -> String {
     let mut things = things.into_iter();
-    let mut named: Vec<String> = things.by_ref().take(most).map(|thing| thing.to_string()).collect();
+    let mut named: Vec<String> = things.by_ref().take(max_items).map(|thing| thing.to_string()).collect();
     let last = match things.count() {
         0 => named.pop().unwrap_or_default(),
         more => format!("{} more", grouped(more as u64)),
@@ -42,13 +42,13 @@ pub fn capitalised(text: &str) -> String {
     text
 }
 
-/// Truncates `text` to at most `most` characters. A truncated text ends with `…`.
+/// Truncates `text` to at most `max_chars` characters. A truncated text ends with `…`.
 #[must_use]
-pub fn shortened(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
+pub fn shortened(text: &str, max_chars: usize) -> String {
+    if text.chars().count() <= max_chars {
         return text.to_owned();
     }
-    text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
+    text.chars().take(max_chars.saturating_sub(1)).chain(['…']).collect()
 }
 
 #[cfg(test)]

@@ -205,14 +205,15 @@ impl Keys {
         0..self.ends.len() as KeyAt
     }
 
-    /// Returns up to `most` keys with the largest weights, the heaviest first. Ties are in order of first appearance.
+    /// Returns up to `max_keys` keys with the largest weights, the heaviest first. Ties are in order of first
+    /// appearance.
     #[must_use]
-    pub fn top(&self, most: usize) -> Vec<KeyAt> {
+    pub fn top(&self, max_keys: usize) -> Vec<KeyAt> {
         // The lightest of the kept keys is on top of the heap, so most keys of a long list need only one comparison.
-        let mut kept = BinaryHeap::with_capacity(most.min(self.len()) + 1);
+        let mut kept = BinaryHeap::with_capacity(max_keys.min(self.len()) + 1);
         for at in self.ids() {
             let entry = Reverse((self.weights[at as usize], Reverse(at)));
-            if kept.len() < most {
+            if kept.len() < max_keys {
                 kept.push(entry);
             } else if kept.peek().is_some_and(|lightest| entry < *lightest) {
                 kept.pop();

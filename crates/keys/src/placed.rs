@@ -152,10 +152,10 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
 
 /// Returns the candidates for the topic's partition count, the most likely first.
 fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
-    let least = highest.saturating_add(1);
-    let first = asked.filter(|asked| *asked >= least);
-    let usual = USUAL.into_iter().filter(|usual| *usual > least);
-    let mut numbers: Vec<u32> = first.into_iter().chain([least]).chain(usual).collect();
+    let min_partitions = highest.saturating_add(1);
+    let first = asked.filter(|asked| *asked >= min_partitions);
+    let usual = USUAL.into_iter().filter(|usual| *usual > min_partitions);
+    let mut numbers: Vec<u32> = first.into_iter().chain([min_partitions]).chain(usual).collect();
     numbers.dedup();
     numbers
 }

@@ -79,9 +79,9 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
 fn chosen(keys: &Keys, which: SaltWhich) -> Vec<bool> {
     match which {
         SaltWhich::All => vec![true; keys.len()],
-        SaltWhich::Top(most) => {
+        SaltWhich::Top(max_keys) => {
             let mut chosen = vec![false; keys.len()];
-            let top: Vec<KeyAt> = keys.top(most);
+            let top: Vec<KeyAt> = keys.top(max_keys);
             for at in top {
                 chosen[at as usize] = true;
             }

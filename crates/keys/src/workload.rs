@@ -56,9 +56,9 @@ impl Workload {
     }
 }
 
-/// Creates a workload from the `most` heaviest keys, capped at the number of keys that a scenario can hold.
+/// Creates a workload from the `max_keys` heaviest keys, capped at the number of keys that a scenario can hold.
 #[must_use]
-pub fn workload(import: &Import, most: usize) -> Workload {
+pub fn workload(import: &Import, max_keys: usize) -> Workload {
     let keys = &import.keys;
     let mut left_out = LeftOut {
         without_key: import.without_key,
@@ -66,7 +66,7 @@ pub fn workload(import: &Import, most: usize) -> Workload {
     };
     left_out.weightless = keys.ids().filter(|at| keys.tally(*at).weight == 0).count() as u64;
     // Keys with a weight of 0 are at the end.
-    let mut chosen = keys.top(most.min(MAX_KEYS));
+    let mut chosen = keys.top(max_keys.min(MAX_KEYS));
     chosen.retain(|at| keys.tally(*at).weight > 0);
     left_out.lighter = keys.len() as u64 - left_out.weightless - chosen.len() as u64;
 

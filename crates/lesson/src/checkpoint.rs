@@ -119,7 +119,7 @@ impl Checkpoint {
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
             return Err(faults.add(location.error(NEEDS_BOUNDS.to_owned())));
         }
-        if at_least.zip(at_most).is_some_and(|(least, most)| least > most) {
+        if at_least.zip(at_most).is_some_and(|(min, max)| min > max) {
             let message = "at_least is above at_most: that is never true";
             return Err(faults.add(location.error(message.to_owned())));
         }
@@ -147,7 +147,7 @@ impl Checkpoint {
     /// Returns whether the value is within the bounds.
     #[must_use]
     pub fn holds(&self, value: u64) -> bool {
-        self.at_least.is_none_or(|least| value >= least) && self.at_most.is_none_or(|most| value <= most)
+        self.at_least.is_none_or(|min| value >= min) && self.at_most.is_none_or(|max| value <= max)
     }
 }
 
@@ -179,10 +179,10 @@ impl fmt::Display for Checkpoint {
             write!(f, " since step {since}")?;
         }
         match (self.at_least, self.at_most) {
-            (Some(least), Some(most)) if least == most => write!(f, " must be {least}"),
-            (Some(least), Some(most)) => write!(f, " must be {least} to {most}"),
-            (Some(least), None) => write!(f, " must be at least {least}"),
-            (None, most) => write!(f, " must be at most {}", most.unwrap_or(u64::MAX)),
+            (Some(min), Some(max)) if min == max => write!(f, " must be {min}"),
+            (Some(min), Some(max)) => write!(f, " must be {min} to {max}"),
+            (Some(min), None) => write!(f, " must be at least {min}"),
+            (None, max) => write!(f, " must be at most {}", max.unwrap_or(u64::MAX)),
         }
     }
 }

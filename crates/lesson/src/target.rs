@@ -182,8 +182,8 @@ impl<'a> Known<'a> {
         if self.doubts.cover(Setting::PARTITIONS) {
             return Limits::MAX_PARTITIONS - 1;
         }
-        let most = self.added_partitions().map(|(_, count)| count).max();
-        most.unwrap_or(0).max(self.topic().partitions) - 1
+        let max_count = self.added_partitions().map(|(_, count)| count).max();
+        max_count.unwrap_or(0).max(self.topic().partitions) - 1
     }
 
     /// Times at which partitions are added, with the new number of partitions.
@@ -300,9 +300,9 @@ impl Target {
             }
             Target::Replica(row, broker) => {
                 known.check_row(row)?;
-                known.check_number("broker", *broker, setup.most_brokers(), Setting::BROKERS)
+                known.check_number("broker", *broker, setup.max_brokers(), Setting::BROKERS)
             }
-            Target::Broker(n) => known.check_number("broker", *n, setup.most_brokers(), Setting::BROKERS),
+            Target::Broker(n) => known.check_number("broker", *n, setup.max_brokers(), Setting::BROKERS),
             Target::Producer(n) => known.check_number("producer", *n, setup.producer_count(), Setting::PRODUCERS),
             // Users can start more consumers during the run.
             Target::Consumer(n) => known.check_number("consumer", *n, Limits::MAX_CONSUMERS, Setting::CONSUMERS),

@@ -35,13 +35,21 @@ pub struct Variant {
 
 const FIELDS: [&str; 6] = ["title", "text", "set", "actions", "at", "expect"];
 
-pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Variant>, Told> {
+pub(crate) fn read(
+    root: &Table,
+    max_variants: usize,
+    context: &Context,
+    faults: &mut Faults,
+) -> Result<Vec<Variant>, Told> {
     let Some(value) = root.get("variant") else {
         return Ok(Vec::new());
     };
     let tables = faults.take(value.tables("a variant"))?;
-    if tables.len() > most {
-        let message = format!("there are {} variants, and at most {most} are allowed", tables.len());
+    if tables.len() > max_variants {
+        let message = format!(
+            "there are {} variants, and at most {max_variants} are allowed",
+            tables.len()
+        );
         return Err(faults.add(value.error(message)));
     }
     faults.each(tables, |mut table, faults| read_variant(&mut table, context, faults))

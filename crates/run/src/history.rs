@@ -91,9 +91,9 @@ impl History {
         }
         if self.marks.len() == Self::MARKS {
             let counts = |mark: &Mark| matches!(mark.kind, MarkKind::Symptom | MarkKind::Fault);
-            let least = self.marks.iter().rposition(|mark| !counts(mark));
-            match least.filter(|_| counts(&mark)) {
-                Some(least) => drop(self.marks.remove(least)),
+            let least_important = self.marks.iter().rposition(|mark| !counts(mark));
+            match least_important.filter(|_| counts(&mark)) {
+                Some(least_important) => drop(self.marks.remove(least_important)),
                 None => return,
             }
         }

@@ -12,16 +12,16 @@ const SPANS_S: [Micros; 22] = [
 /// Returns the length of the timeline: a round time that covers `planned`, or a little more than `now` once the run has
 /// passed that.
 pub(super) fn span(now: Micros, planned: Micros) -> Micros {
-    let least = if now < planned {
+    let min_span = if now < planned {
         planned
     } else {
         now.saturating_add(now / 50)
     };
-    if let Some(span) = SPANS_S.iter().map(|s| s * SECOND).find(|span| *span >= least) {
+    if let Some(span) = SPANS_S.iter().map(|s| s * SECOND).find(|span| *span >= min_span) {
         return span;
     }
     let day = 86_400 * SECOND;
-    least.div_ceil(day) * day
+    min_span.div_ceil(day) * day
 }
 
 /// Converts a position from 0 to 1 on the timeline to a time, rounded to whole milliseconds. The result stays below the

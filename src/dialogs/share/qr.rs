@@ -27,8 +27,8 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     }
     let only_here = only_here();
     let Some(picture) = &*picture else {
-        let (length, most) = (link.len(), QrPicture::MAX_BYTES);
-        let why = format!("It has {length} characters, and a code for the back row holds {most}.");
+        let (length, max_bytes) = (link.len(), QrPicture::MAX_BYTES);
+        let why = format!("It has {length} characters, and a code for the back row holds {max_bytes}.");
         return html! {
             <>
                 <h3>{ "Too long for a QR code" }</h3>

@@ -68,9 +68,9 @@ fn typed(event: &Event) -> u32 {
 }
 
 /// Renders a number field with a slider and minus and plus buttons.
-pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, set: &Callback<u32>) -> Html {
+pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, max: u32, set: &Callback<u32>) -> Html {
     let by = |to: u32| set.reform(move |_| to);
-    let slider = most.min(64);
+    let slider = max.min(64);
     let at = n.min(slider).saturating_sub(1) * 100 / (slider - 1);
     html! {
         <div class="keys-stepper" role="group" aria-label={label}>
@@ -94,7 +94,7 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, 
                 value={n.to_string()}
                 onchange={set.reform(|event: Event| typed(&event))}
             />
-            { button("quiet square", "").label("One more").disabled(n >= most).on(by(n + 1)).text("+") }
+            { button("quiet square", "").label("One more").disabled(n >= max).on(by(n + 1)).text("+") }
         </div>
     }
 }

@@ -49,11 +49,11 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     let partitions = topics.iter().flat_map(|topic| &topic.partitions);
     let partitions = partitions.filter(|partition| partition.leader.is_some());
     let leaders = partitions.clone().filter_map(|partition| partition.leader);
-    let (all, (broker, most)) = (leaders.clone().count(), most_led(leaders.clone())?);
+    let (all, (broker, max_led)) = (leaders.clone().count(), most_led(leaders.clone())?);
     // A broker that is in no ISR cannot lead, and is reported separately.
     let able: BTreeSet<NodeNumber> = partitions.clone().flat_map(|one| one.isr.iter().copied()).collect();
     let brokers = able.len().min(all) as u64;
-    let heat = Heat::from_fair_shares(1_000 * most as u64 * brokers / all as u64, brokers);
+    let heat = Heat::from_fair_shares(1_000 * max_led as u64 * brokers / all as u64, brokers);
     let waiting = partitions.filter_map(|partition| {
         let preferred = *partition.replicas.first()?;
         (partition.leader != Some(preferred) && partition.isr.contains(&preferred)).then_some(preferred)
@@ -65,10 +65,10 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     if all < MIN_PARTITIONS || !(heat.is_hot() || has_idle_broker) || !topics.iter().any(can_move) {
         return None;
     }
-    let which = if most == all {
+    let which = if max_led == all {
         "all".to_owned()
     } else {
-        format!("{most} of")
+        format!("{max_led} of")
     };
     let only = topics.first().filter(|_| topics.len() == 1);
     let of = only.map(|topic| format!(" of {}", topic.name)).unwrap_or_default();

@@ -20,8 +20,8 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates, hot: &[u32]) -> Option<D
     }
     let is_explained = |member: &&MemberRates| hot.iter().any(|index| member.partitions.contains(index));
     // A constant lag does not show that a member is at capacity if another member processes far more.
-    let most = rates.members.iter().map(|member| member.committed).fold(0.0, f64::max);
-    let is_at_limit = |member: &&MemberRates| member.growth() > 0.0 || member.committed > most / 2.0;
+    let max_committed = rates.members.iter().map(|member| member.committed).fold(0.0, f64::max);
+    let is_at_limit = |member: &&MemberRates| member.growth() > 0.0 || member.committed > max_committed / 2.0;
     let behind = rates.members_at(Pace::FallsBehind).filter(is_at_limit);
     let behind: Vec<&MemberRates> = behind.filter(|member| !is_explained(member)).collect();
     let limit = behind.iter().map(|member| member.committed).fold(0.0, f64::max);

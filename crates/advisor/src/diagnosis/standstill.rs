@@ -70,8 +70,8 @@ pub(super) fn of(load: &GroupLoad) -> Option<Diagnosis> {
 /// Diagnoses partitions that a single offset snapshot suggests are stuck: at most half of the partitions have a lag,
 /// and the others have almost none.
 pub(super) fn suspected(load: &GroupLoad) -> Option<Diagnosis> {
-    let (_, most) = load.worst().filter(|(_, lag)| *lag >= NOTABLE_LAG)?;
-    let behind = load.lags.iter().filter(|(_, lag)| **lag > most / 50);
+    let (_, max_lag) = load.worst().filter(|(_, lag)| *lag >= NOTABLE_LAG)?;
+    let behind = load.lags.iter().filter(|(_, lag)| **lag > max_lag / 50);
     let behind: Vec<u32> = behind.map(|(index, _)| *index).collect();
     let text = format!(
         "{} of {} may be stuck. {} there for the group {}, and few in the others. The end offsets show no hot \

@@ -233,10 +233,10 @@ impl GroupLoad {
             ),
             GroupState::Empty | GroupState::Stable => {}
         }
-        if let (Some((index, most)), Some(lag)) = (self.worst(), self.lag())
+        if let (Some((index, max)), Some(lag)) = (self.worst(), self.lag())
             && self.lags.len() > 1
             && lag >= 100
-            && most >= lag - lag / 10
+            && max >= lag - lag / 10
         {
             sentences.push(format!("Nearly all of its lag is in partition {index}."));
         }
@@ -250,10 +250,10 @@ impl GroupLoad {
             ));
         }
         if let Some(rates) = self.rates.as_ref().filter(|rates| rates.total() > 0.0) {
-            let (total, (hot, most)) = (rates.total(), rates.hottest());
+            let (total, (hot, max)) = (rates.total(), rates.hottest());
             let mut sentence = format!("{} records come per second", per_second(total));
-            if most > 1.2 * total / rates.written.len() as f64 {
-                sentence += &format!(", {} of them to partition {hot}", per_second(most));
+            if max > 1.2 * total / rates.written.len() as f64 {
+                sentence += &format!(", {} of them to partition {hot}", per_second(max));
             }
             sentences.push(sentence + ".");
         }

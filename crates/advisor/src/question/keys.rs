@@ -11,7 +11,7 @@ impl KeySummary {
     pub(super) fn about_more_partitions(&self, from: usize, to: usize, rates: Option<&Rates>) -> Vec<String> {
         let largest = |shares: &[f64]| shares.iter().copied().fold(0.0, f64::max);
         let now = self.shares(from);
-        let (most, most_then) = (largest(&now), largest(&self.shares(to)));
+        let (max_share, max_share_after) = (largest(&now), largest(&self.shares(to)));
         let heaviest = largest(&self.weights) / self.weights.iter().sum::<f64>();
         let distance = |rates: &Rates| -> f64 {
             let real = |index| rates.written.get(&index).map_or(0.0, |rate| rate / rates.total());
@@ -23,7 +23,7 @@ impl KeySummary {
                          topic, or to a client with another hash.";
             sentences.push(doubt.to_owned());
         }
-        let verdict = if most_then > 0.8 * most {
+        let verdict = if max_share_after > 0.8 * max_share {
             "That hardly helps"
         } else {
             "That helps"
@@ -31,9 +31,9 @@ impl KeySummary {
         let reason = format!(", because one key alone has {}", percent(heaviest));
         sentences.push(format!(
             "{verdict}: the busiest partition gets {} of the records instead of {}{}.",
-            percent(most_then),
-            percent(most),
-            if heaviest > most_then / 2.0 { &reason } else { "" },
+            percent(max_share_after),
+            percent(max_share),
+            if heaviest > max_share_after / 2.0 { &reason } else { "" },
         ));
         let moving = self
             .hashes

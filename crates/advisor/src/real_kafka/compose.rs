@@ -189,13 +189,13 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
         )
     }));
     let mut all: Settings = all.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-    for (setting, [least, most]) in BOUNDED {
+    for (setting, [min, max]) in BOUNDED {
         let Some(value) = values.changed(setting) else {
             continue;
         };
         let bound = match value.parse::<u64>() {
-            Ok(millis) if millis < least => Some("min"),
-            Ok(millis) if millis > most => Some("max"),
+            Ok(millis) if millis < min => Some("min"),
+            Ok(millis) if millis > max => Some("max"),
             _ => None,
         };
         if let Some(bound) = bound {

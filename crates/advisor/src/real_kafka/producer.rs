@@ -149,13 +149,13 @@ fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &
             .for_each(|(name, value)| lines.set(name, value));
     }
     if config.delivery_timeout() != ProducerConfig::default().delivery_timeout() {
-        let least: u64 = [config.linger_us, config.request_timeout_us]
+        let min_timeout_ms: u64 = [config.linger_us, config.request_timeout_us]
             .iter()
             .map(|us| us.div_ceil(1_000))
             .sum();
         lines.set(
             Setting::DELIVERY_TIMEOUT_MS,
-            config.delivery_timeout().div_ceil(1_000).max(least),
+            config.delivery_timeout().div_ceil(1_000).max(min_timeout_ms),
         );
     }
     match values.changed(Setting::PARTITIONER_CLASS).as_deref() {

@@ -59,11 +59,11 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
         ..Remedy::new(RemedyKind::PreferredElection)
     }];
     let orders = even_orders(&all);
-    let most_preferred = |orders: Vec<&Vec<NodeNumber>>| {
-        most_led(orders.into_iter().filter_map(|order| order.first().copied())).map_or(0, |(_, most)| most)
+    let max_preferred = |orders: Vec<&Vec<NodeNumber>>| {
+        most_led(orders.into_iter().filter_map(|order| order.first().copied())).map_or(0, |(_, max_led)| max_led)
     };
-    let now = most_preferred(all.iter().map(|(_, partition)| &partition.replicas).collect());
-    if most_preferred(orders.iter().collect()) < now - now / 5 {
+    let now = max_preferred(all.iter().map(|(_, partition)| &partition.replicas).collect());
+    if max_preferred(orders.iter().collect()) < now - now / 5 {
         let played = stage.partitions.iter().enumerate();
         let actions = played.map(|(number, partition)| reassign(number, &orders[partition.index as usize]));
         remedies.push(Remedy {
@@ -125,8 +125,9 @@ fn reassignment(all: &[(&str, &PartitionNow)], orders: &[Vec<NodeNumber>]) -> St
 /// Compares the busiest broker's leader count with and without a remedy. Returns the effect, and a clause with the
 /// numbers.
 pub(super) fn judge([_, as_it_is]: Ends, [_, cured]: Ends) -> (Effect, String) {
-    let most = |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, most)| most);
-    let (before, after, all) = (most(as_it_is), most(cured), cured.partitions.len());
+    let max_led =
+        |end: &Reading| most_led(end.partitions.iter().filter_map(|one| one.leader)).map_or(0, |(_, max_led)| max_led);
+    let (before, after, all) = (max_led(as_it_is), max_led(cured), cured.partitions.len());
     let brokers: BTreeSet<&NodeNumber> = cured.partitions.iter().flat_map(|one| &one.isr).collect();
     let fair = all.div_ceil(brokers.len().max(1));
     if after >= before {

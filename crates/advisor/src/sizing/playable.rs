@@ -36,9 +36,9 @@ impl PlayableRun {
         let given = full.inputs;
         let refusal = |why: &str| format!("The simulator cannot play this. {why}");
         if given.record_bytes / given.compression > LARGEST_RECORD_BYTES {
-            let most = bytes_rounded(LARGEST_RECORD_BYTES);
+            let max_size = bytes_rounded(LARGEST_RECORD_BYTES);
             return Err(refusal(&format!(
-                "Records above {most} need higher limits than Kafka's defaults."
+                "Records above {max_size} need higher limits than Kafka's defaults."
             )));
         }
         let mut factor = whole((given.rate / LIGHT_RATE).max(full.load.writes / LIGHT_WRITES)) as u64;

@@ -91,5 +91,5 @@ impl ClusterSize {
 /// Returns the item with the largest `value`, or the first of them in a tie.
 fn largest<T: Copy, const N: usize>(all: [T; N], value: impl Fn(T) -> f64) -> T {
     all.into_iter()
-        .fold(all[0], |most, one| if value(one) > value(most) { one } else { most })
+        .fold(all[0], |max, one| if value(one) > value(max) { one } else { max })
 }

@@ -58,7 +58,7 @@ impl Stage {
     /// A message for the user if no partition fits, or there are too many controllers.
     pub(crate) fn new(state: &ClusterState, topic: &TopicState, cast: &Cast) -> Result<Self, String> {
         let (mut partitions, mut brokers, mut actions) = (Vec::new(), BTreeSet::new(), SPARE_ACTIONS);
-        let most_brokers = usize::from(Limits::MAX_BROKERS);
+        let max_brokers = usize::from(Limits::MAX_BROKERS);
         for (partition, more) in &cast.partitions {
             let with_it: BTreeSet<NodeNumber> = brokers
                 .iter()
@@ -67,7 +67,7 @@ impl Stage {
                 .copied()
                 .collect();
             let needs = 1 + present::out_of_sync(partition).count();
-            let fits = with_it.len() <= most_brokers && actions + needs <= Plan::MAX_ACTIONS;
+            let fits = with_it.len() <= max_brokers && actions + needs <= Plan::MAX_ACTIONS;
             if fits && partitions.len() < Limits::MAX_PARTITIONS.into() && can_be_reached(state, topic, partition) {
                 (brokers, actions) = (with_it, actions + needs);
                 partitions.push((*partition).clone());
@@ -75,7 +75,7 @@ impl Stage {
         }
         if partitions.is_empty() {
             return Err(format!(
-                "No partition of {} can be played: each has more than {most_brokers} replicas, or is offline although \
+                "No partition of {} can be played: each has more than {max_brokers} replicas, or is offline although \
                  its brokers run.",
                 topic.name.as_str()
             ));
@@ -88,7 +88,7 @@ impl Stage {
             .copied()
             .filter(|id| !brokers.contains(id))
             .collect();
-        if brokers.len() + others.len() <= most_brokers {
+        if brokers.len() + others.len() <= max_brokers {
             brokers.extend(others);
         }
         let mut stage = Self {

@@ -75,13 +75,13 @@ impl Draw {
         self.0.random_range(0..bound.max(1))
     }
 
-    /// Returns a random number from `least` to `most`, both included.
-    pub(super) fn between(&mut self, least: u64, most: u64) -> u64 {
-        self.0.random_range(least..=most)
+    /// Returns a random number from `min` to `max`, both included.
+    pub(super) fn between(&mut self, min: u64, max: u64) -> u64 {
+        self.0.random_range(min..=max)
     }
 
-    pub(super) fn small(&mut self, least: u8, most: u8) -> u8 {
-        u8::try_from(self.between(least.into(), most.into())).unwrap_or(most)
+    pub(super) fn small(&mut self, min: u8, max: u8) -> u8 {
+        u8::try_from(self.between(min.into(), max.into())).unwrap_or(max)
     }
 
     /// `true` with a probability of `percent` in 100.
@@ -93,9 +93,9 @@ impl Draw {
         choices.choose(&mut self.0).expect("there is a choice").clone()
     }
 
-    /// Returns a random time in µs. The bounds `least` and `most` are in milliseconds, and both are included.
-    pub(super) fn millis(&mut self, least: u64, most: u64) -> Micros {
-        self.between(least, most) * 1000
+    /// Returns a random time in µs. The bounds `min` and `max` are in milliseconds, and both are included.
+    pub(super) fn millis(&mut self, min: u64, max: u64) -> Micros {
+        self.between(min, max) * 1000
     }
 }
 
@@ -198,11 +198,11 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
         1..4 => setup.brokers.min(2),
         _ => setup.brokers.min(3),
     };
-    let most = setup.stormy_topic().replication_factor;
+    let replication_factor = setup.stormy_topic().replication_factor;
     let min_isr = if draw.percent(60) {
-        most.min(2)
+        replication_factor.min(2)
     } else {
-        draw.small(1, most)
+        draw.small(1, replication_factor)
     };
     setup.broker.min_insync_replicas = min_isr;
     setup.controller.min_insync_replicas = min_isr;

@@ -78,8 +78,8 @@ impl Keys {
             // A full batch must reach the disks of the leader and its followers before its request times out. Otherwise
             // the producer retries it again and again, and each retry takes capacity.
             let producer = &setup.stormy_topic().producer;
-            let least = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
-            setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(least);
+            let min_bytes_per_s = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
+            setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(min_bytes_per_s);
         }
         if self.quotas {
             setup.broker.producer_byte_rate = draw.one_of(&[0, 6_000, 20_000]);
@@ -234,9 +234,9 @@ mod tests {
                 last = world.trace().count();
             }
             let merged = world.first().reads().merge_metrics(world.now()).unwrap_or_default();
-            here[3] = merged.most_held > 0;
+            here[3] = merged.max_held > 0;
             here[4] = merged.given_up > 0;
-            here[5] = world.first().reads().most_partials() > 1;
+            here[5] = world.first().reads().max_partials() > 1;
             for (seen, here) in seen.iter_mut().zip(here) {
                 *seen += u32::from(here);
             }

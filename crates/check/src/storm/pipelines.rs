@@ -85,8 +85,8 @@ pub(super) fn fit_transactions(setup: &mut Setup) {
             continue;
         }
         if setup.broker.records_per_s > 0 {
-            let least = BACKLOG_RECORDS * 1_000_000 / input.producer.request_timeout_us.max(1);
-            setup.broker.records_per_s = setup.broker.records_per_s.max(least);
+            let min_records_per_s = BACKLOG_RECORDS * 1_000_000 / input.producer.request_timeout_us.max(1);
+            setup.broker.records_per_s = setup.broker.records_per_s.max(min_records_per_s);
         }
         if input.producer.transaction_timeout_us < MIN_MS * 1_000 {
             set(setup, &input.name.clone(), "transaction.timeout.ms", &MIN_MS);

@@ -187,9 +187,9 @@ impl Search<'_> {
             let groups = &mut setup.broker.groups;
             groups.offsets_topic_replication_factor = groups.offsets_topic_replication_factor.min(setup.brokers);
             groups.transactions.replication_factor = groups.transactions.replication_factor.min(setup.brokers);
-            let least = setup.broker.min_insync_replicas.min(setup.brokers);
-            setup.broker.min_insync_replicas = least;
-            setup.controller.min_insync_replicas = least;
+            let min_isr = setup.broker.min_insync_replicas.min(setup.brokers);
+            setup.broker.min_insync_replicas = min_isr;
+            setup.controller.min_insync_replicas = min_isr;
             storm.faults.retain(|(_, command)| match command {
                 Command::Process { node, .. } | Command::Restart { node, .. } => !mentioned(node),
                 Command::SlowDisk { broker, .. } => broker.0 != last,

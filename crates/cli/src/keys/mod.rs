@@ -133,7 +133,7 @@ fn partitioner(name: &str) -> Result<ClientHash, String> {
 
 impl Args {
     /// The number of keys to list.
-    fn most(&self) -> usize {
+    fn max_keys(&self) -> usize {
         self.top.unwrap_or(if self.json { 1000 } else { 10 })
     }
 }

@@ -142,14 +142,14 @@ fn describe(call: &Call) -> Outcome {
     };
     let by_name = BTreeMap::from(Feature::ALL.map(|feature| (feature.name(), feature)));
     for (name, feature) in by_name {
-        let (least, most) = version.supported(feature).into_inner();
-        let [least, max_text, now] = [least, most, levels.seen_by(version, feature)].map(|level| match feature {
+        let (min, max) = version.supported(feature).into_inner();
+        let [min, max_text, now] = [min, max, levels.seen_by(version, feature)].map(|level| match feature {
             Feature::Metadata => metadata_name(level).map_or(format!("UNKNOWN {level}"), str::to_owned),
             _ => level.to_string(),
         });
-        if most > 0 {
+        if max > 0 {
             call.out(&format!(
-                "Feature: {name:40}  SupportedMinVersion: {least:15}  SupportedMaxVersion: {max_text:15}  \
+                "Feature: {name:40}  SupportedMinVersion: {min:15}  SupportedMaxVersion: {max_text:15}  \
                  FinalizedVersionLevel: {now:15}  Epoch: {epoch}"
             ));
         }

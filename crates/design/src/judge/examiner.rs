@@ -142,8 +142,8 @@ impl FinishedRun<'_> {
         let can_be = |(flaw, _): &(Flaw, u64)| *flaw != Flaw::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
             for (flaw, limit) in limits_for(database).into_iter().flatten().filter(can_be) {
-                let (amount, most) = (arrivals.amount(flaw), amounts.entry(flaw).or_default());
-                *most = amount.max(*most);
+                let (amount, max) = (arrivals.amount(flaw), amounts.entry(flaw).or_default());
+                *max = amount.max(*max);
                 excesses.extend((amount > limit).then_some((flaw, Reverse(amount), database, limit)));
             }
         }

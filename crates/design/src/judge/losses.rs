@@ -92,7 +92,7 @@ fn of_service(source: Focus) -> Option<Cause> {
 fn of_replication(way: &Way, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
-    let (least, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));
+    let (min_insync, acks) = (way.design.min_replicas(focus.topic), way.design.acks(focus.topic));
     let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
         Some(Hint::MoreReplicas.because(format!("{topic} has one replica, and its broker is gone")))
@@ -103,7 +103,7 @@ fn of_replication(way: &Way, focus: Focus) -> Option<Cause> {
         )))
     } else if offline.is_some() || has_lost && acks == Acks::All {
         Some(Hint::HigherMinimum.because(format!(
-            "with min.insync.replicas={least}, {topic} took writes that are on none of the brokers that are left"
+            "with min.insync.replicas={min_insync}, {topic} took writes that are on none of the brokers that are left"
         )))
     } else if has_lost && acks == Acks::Leader {
         Some(Hint::AcksAll.because("with acks=1, the leader had acknowledged what its followers did not have"))
@@ -112,7 +112,7 @@ fn of_replication(way: &Way, focus: Focus) -> Option<Cause> {
     } else {
         let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
         Some(Hint::SpareReplica.because(format!(
-            "{topic} takes no writes, because they need {least} replicas (min.insync.replicas), and it has {left} left"
+            "{topic} takes no writes, because they need {min_insync} replicas (min.insync.replicas), and it has {left} left"
         )))
     }
 }

@@ -166,8 +166,8 @@ impl Design {
     /// Returns the effective `min.insync.replicas` of a topic, capped at its replication factor.
     fn min_replicas(&self, topic: usize) -> u8 {
         let topic = &self.setup.topics[topic];
-        let least = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
-        least.min(topic.replication_factor)
+        let min_insync = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
+        min_insync.min(topic.replication_factor)
     }
 
     /// Returns the index of the least durable topic on the path to any database. The first one wins a tie.

@@ -114,7 +114,7 @@ impl Overload {
 }
 
 fn keep_worst(worst: &mut Option<(u64, Cause)>, amount: u64, cause: Cause) {
-    if worst.as_ref().is_none_or(|(most, _)| amount > *most) {
+    if worst.as_ref().is_none_or(|(max, _)| amount > *max) {
         *worst = Some((amount, cause));
     }
 }

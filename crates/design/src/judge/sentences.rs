@@ -187,10 +187,10 @@ impl Design {
                  in-sync replicas have the {record}. With min.insync.replicas=1 that can be the leader alone: I trade \
                  some durability for availability."
             ),
-            (Acks::All, least) => format!(
-                "For durability I use replication factor {factor}, min.insync.replicas={least} and acks=all, so an \
+            (Acks::All, min_insync) => format!(
+                "For durability I use replication factor {factor}, min.insync.replicas={min_insync} and acks=all, so an \
                  acknowledged {record} survives a leader failover. The trade-off is availability: with fewer than \
-                 {least} in-sync replicas, writes are refused."
+                 {min_insync} in-sync replicas, writes are refused."
             ),
             (Acks::Leader, _) => format!(
                 "I use replication factor {factor} and acks=1. That trades durability for latency: a failover can \

@@ -97,7 +97,7 @@ impl Examination {
     pub fn verdicts(&self) -> Vec<RequirementVerdict> {
         let requirements = self.design.challenge.requirements.iter().enumerate();
         let verdicts = requirements.map(|(index, requirement)| match &requirement.test {
-            RequirementTest::Cost(most) => self.on_cost(*most),
+            RequirementTest::Cost(max_cost) => self.on_cost(*max_cost),
             RequirementTest::Played { fault_scenarios, .. } => {
                 let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(index);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
@@ -135,15 +135,15 @@ impl Examination {
         outcomes.flat_map(|outcome| outcome.findings.iter().map(move |finding| (outcome, finding)))
     }
 
-    fn on_cost(&self, most: u64) -> RequirementVerdict {
+    fn on_cost(&self, max_cost: u64) -> RequirementVerdict {
         let cost = self.design.cost();
         let (total, parts) = (dollars(cost.total), cost.parts());
-        let (state, metric, rest) = match cost.total <= most {
+        let (state, metric, rest) = match cost.total <= max_cost {
             true => (RequirementState::Met, String::new(), format!("{total} for {parts}.")),
             false => (
                 RequirementState::Failed,
                 total,
-                format!(", {} allowed: it has {parts}.", dollars(most)),
+                format!(", {} allowed: it has {parts}.", dollars(max_cost)),
             ),
         };
         RequirementVerdict {
@@ -166,8 +166,8 @@ pub(super) fn on_runs(
 ) -> RequirementVerdict {
     let mut amounts = FlawLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
-        let most = amounts.entry(*flaw).or_default();
-        *most = (*most).max(*amount);
+        let max = amounts.entry(*flaw).or_default();
+        *max = (*max).max(*amount);
     }
     let failures = findings
         .iter()

@@ -93,14 +93,14 @@ fn of_commits(focus: Focus) -> Option<Cause> {
     );
     let transactions = broker.groups.transactions.min_insync_replicas;
     let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
-    let (what, least) = match focus.group().application.has_transactions() {
+    let (what, min_brokers) = match focus.group().application.has_transactions() {
         true => ("transactions", transactions.max(offsets)),
         false => ("offsets", offsets),
     };
     let brokers = counted(left, "broker");
-    (left < u64::from(least)).then(|| {
+    (left < u64::from(min_brokers)).then(|| {
         Hint::SpareReplica.because(format!(
-            "{group} cannot commit its {what} with {brokers}: their log needs {least}"
+            "{group} cannot commit its {what} with {brokers}: their log needs {min_brokers}"
         ))
     })
 }

@@ -15,22 +15,22 @@ pub(super) struct Constrained {
 /// The minimum and maximum number of partitions per member, and the members that can still take more.
 struct Quotas {
     /// The number of partitions that every member gets.
-    least: usize,
+    min_quota: usize,
     /// The number of partitions that some members get if the partitions do not divide evenly.
-    most: usize,
-    /// How many more members may get more than `least`.
+    max_quota: usize,
+    /// How many more members may get more than `min_quota`.
     extras: usize,
     below: VecDeque<usize>,
     at_least: VecDeque<usize>,
 }
 
-/// Members keep their partitions up to their quota. The remaining partitions go in order to members below `least`, in
-/// turn, and then to those that may have one more.
+/// Members keep their partitions up to their quota. The remaining partitions go in order to members below `min_quota`,
+/// in turn, and then to those that may have one more.
 pub(super) fn assign(group: &Numbered, claims: &Claims) -> Constrained {
     let (count, members) = (group.partitions(), group.members.len());
     let mut quotas = Quotas {
-        least: count / members,
-        most: count.div_ceil(members),
+        min_quota: count / members,
+        max_quota: count.div_ceil(members),
         extras: count % members,
         below: VecDeque::new(),
         at_least: VecDeque::new(),
@@ -61,9 +61,9 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Constrained {
         owners[partition] = Some(member);
         transferred[partition] = revoked[partition];
         loads[member] += 1;
-        if loads[member] < quotas.least {
+        if loads[member] < quotas.min_quota {
             quotas.below.push_back(member);
-        } else if loads[member] == quotas.least {
+        } else if loads[member] == quotas.min_quota {
             quotas.at_least.push_back(member);
         }
     }
@@ -83,20 +83,20 @@ fn owned_by(group: &Numbered, claims: &Claims, member: usize) -> Vec<usize> {
 impl Quotas {
     /// Returns how many of its `owned` partitions the member keeps, and queues the member if it can take more.
     fn keep(&mut self, member: usize, owned: usize) -> usize {
-        if owned < self.least {
+        if owned < self.min_quota {
             self.below.push_back(member);
             return owned;
         }
-        if owned >= self.most && self.extras > 0 {
+        if owned >= self.max_quota && self.extras > 0 {
             self.extras -= 1;
             if self.extras == 0 {
                 self.at_least.clear();
             }
-            return self.most;
+            return self.max_quota;
         }
         if self.extras > 0 {
             self.at_least.push_back(member);
         }
-        self.least
+        self.min_quota
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Owners {
     free.retain(movable);
     let all: Vec<usize> = in_order.into_iter().filter(movable).collect();
     for member in 0..state.loads.len() {
-        state.takes_part[member] = state.loads[member] < group.most(member)
+        state.takes_part[member] = state.loads[member] < group.max_assignment_size(member)
             || all.iter().any(|&partition| state.owners[partition] == Some(member));
     }
     let before = state.owners.clone();

@@ -115,7 +115,7 @@ impl Numbered {
     }
 
     /// Returns the most partitions that the member could get: all those of its subscribed topics.
-    pub(super) fn most(&self, member: usize) -> usize {
+    pub(super) fn max_assignment_size(&self, member: usize) -> usize {
         self.members[member]
             .topics
             .iter()

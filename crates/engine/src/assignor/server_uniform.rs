@@ -24,8 +24,8 @@ pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubsc
 /// to its quota, and the free ones fill up the others in order.
 fn homogeneous(group: &Numbered) -> Owners {
     let (count, members) = (group.partitions(), group.members.len());
-    let (least, extras) = (count / members, count % members);
-    let has_more = |member: usize| group.members[member].owned.len() > least;
+    let (min_quota, extras) = (count / members, count % members);
+    let has_more = |member: usize| group.members[member].owned.len() > min_quota;
     let keeping = (0..members).filter(|&member| has_more(member)).count().min(extras);
     let (mut keeping_left, mut others_left) = (keeping, members - keeping);
     let mut quota = |member: usize| {
@@ -36,7 +36,7 @@ fn homogeneous(group: &Numbered) -> Owners {
             others_left -= 1;
             others_left < extras - keeping
         };
-        least + usize::from(extra)
+        min_quota + usize::from(extra)
     };
 
     let mut owners: Owners = vec![None; count];

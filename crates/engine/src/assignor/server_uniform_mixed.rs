@@ -113,13 +113,13 @@ pub(super) struct Balance {
     row: Vec<usize>,
     least_end: usize,
     /// Load of the least loaded members before this turn.
-    least: i64,
+    min_load: i64,
     next_least: usize,
     most_start: usize,
     /// The index in `row` from which on members have no partition to give up.
     most_end: usize,
     /// Load of the most loaded members before this turn.
-    most: i64,
+    max_load: i64,
     next_most: i64,
 }
 
@@ -128,15 +128,15 @@ impl Balance {
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
         sort_by_key(&mut members, |&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
-        let (least, most, count) = (load(members.first()), load(members.last()), members.len());
+        let (min_load, max_load, count) = (load(members.first()), load(members.last()), members.len());
         Self {
             row: members,
             least_end: 0,
-            least: least - 1,
+            min_load: min_load - 1,
             next_least: 0,
             most_start: count,
             most_end: count,
-            most: most + 1,
+            max_load: max_load + 1,
             next_most: count as i64 - 1,
         }
     }
@@ -144,7 +144,7 @@ impl Balance {
     /// Difference between the highest and the lowest load.
     pub(super) fn imbalance(&self, loads: &[usize]) -> usize {
         match (self.row.first(), self.row.last()) {
-            (Some(&least), Some(&most)) => loads[most] - loads[least],
+            (Some(&least_loaded), Some(&most_loaded)) => loads[most_loaded] - loads[least_loaded],
             _ => 0,
         }
     }
@@ -152,8 +152,8 @@ impl Balance {
     /// The member that receives the next partition. The partition counts as assigned.
     pub(super) fn next_least_loaded(&mut self, loads: &[usize]) -> usize {
         if self.next_least >= self.least_end {
-            self.least += 1;
-            while self.least_end < self.row.len() && loads[self.row[self.least_end]] as i64 == self.least {
+            self.min_load += 1;
+            while self.least_end < self.row.len() && loads[self.row[self.least_end]] as i64 == self.min_load {
                 self.least_end += 1;
             }
             self.next_least = 0;
@@ -167,11 +167,11 @@ impl Balance {
         if self.next_most < self.most_start as i64 {
             if self.most_end <= self.most_start && self.most_start > 0 {
                 // No member with this load has anything to give, so continue with the next lower load.
-                self.most = loads[self.row[self.most_start - 1]] as i64;
+                self.max_load = loads[self.row[self.most_start - 1]] as i64;
             } else {
-                self.most -= 1;
+                self.max_load -= 1;
             }
-            while self.most_start > 0 && loads[self.row[self.most_start - 1]] as i64 == self.most {
+            while self.most_start > 0 && loads[self.row[self.most_start - 1]] as i64 == self.max_load {
                 self.most_start -= 1;
             }
             self.next_most = self.most_end as i64 - 1;
@@ -193,6 +193,6 @@ impl Balance {
 
     /// Whether the most and the least loaded members differ by at most one partition.
     pub(super) fn is_even(&self) -> bool {
-        self.most - self.least <= 1
+        self.max_load - self.min_load <= 1
     }
 }

@@ -11,7 +11,7 @@ pub(crate) struct NodeKind {
     pub(crate) prefix: &'static str,
     pub(crate) node: fn(u8) -> NodeId,
     /// The highest node number of this kind that has its own bit in a set.
-    pub(crate) most: u8,
+    pub(crate) max_number: u8,
 }
 
 /// A bit set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
@@ -43,19 +43,19 @@ impl NodeSet {
     /// before `c`.
 #[rustfmt::skip]
     pub(crate) const KINDS: &[NodeKind] = &[
-        NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 7 },
-        NodeKind { prefix: "b", node: NodeId::Broker, most: 15 },
-        NodeKind { prefix: "p", node: NodeId::Producer, most: 24 },
-        NodeKind { prefix: "c", node: NodeId::Consumer, most: 65 },
-        NodeKind { prefix: "s", node: NodeId::ShareConsumer, most: 16 },
-        NodeKind { prefix: "app", node: NodeId::External, most: 1 },
+        NodeKind { prefix: "ctrl", node: NodeId::Controller, max_number: 7 },
+        NodeKind { prefix: "b", node: NodeId::Broker, max_number: 15 },
+        NodeKind { prefix: "p", node: NodeId::Producer, max_number: 24 },
+        NodeKind { prefix: "c", node: NodeId::Consumer, max_number: 65 },
+        NodeKind { prefix: "s", node: NodeId::ShareConsumer, max_number: 16 },
+        NodeKind { prefix: "app", node: NodeId::External, max_number: 1 },
     ];
 
     /// Returns a set with only this node. The set is empty for the user, the work queue, its workers and the systems
     /// around Kafka, which cannot be cut off from the network.
     #[inline]
     pub fn only(node: NodeId) -> Self {
-        let bit = |number: u8, most: u8| 1u64 << (number.clamp(1, most) - 1);
+        let bit = |number: u8, max_number: u8| 1u64 << (number.clamp(1, max_number) - 1);
         Self(match node {
             NodeId::User | NodeId::Queue | NodeId::Worker(_) | NodeId::System(_) => [0, 0],
             NodeId::Controller(n) => [bit(n, 7), 0],
@@ -91,8 +91,8 @@ impl NodeSet {
     pub fn parts(self) -> Vec<NodeId> {
         let mut parts = Vec::new();
         for kind in Self::KINDS {
-            let nodes = (1..=kind.most).map(kind.node).filter(|node| self.contains(*node));
-            if nodes.clone().count() == usize::from(kind.most) {
+            let nodes = (1..=kind.max_number).map(kind.node).filter(|node| self.contains(*node));
+            if nodes.clone().count() == usize::from(kind.max_number) {
                 parts.push((kind.node)(0));
             } else {
                 parts.extend(nodes);

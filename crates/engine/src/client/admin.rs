@@ -266,7 +266,7 @@ impl AdminClient {
         Ok(missing.is_empty())
     }
 
-    fn commit(&self, group: &GroupId, most: Offset) -> RequestBody {
+    fn commit(&self, group: &GroupId, max_offset: Offset) -> RequestBody {
         RequestBody::OffsetCommit(OffsetCommitRequest {
             group: group.clone(),
             member: "".into(),
@@ -275,7 +275,7 @@ impl AdminClient {
             offsets: self
                 .offsets
                 .iter()
-                .map(|(id, offset)| (*id, most.min(*offset).into()))
+                .map(|(id, offset)| (*id, max_offset.min(*offset).into()))
                 .collect(),
         })
     }

@@ -46,8 +46,8 @@ impl LogConfig {
     /// than a segment, and the errors of [`LogConfig::refuses`].
     #[inline]
     pub fn admit(&self, mut batch: Rc<Batch>, message_max_bytes: u32, now: Micros) -> Result<Rc<Batch>, ErrorCode> {
-        let most = self.max_message_bytes.0.unwrap_or(message_max_bytes.into());
-        if u64::from(batch.size_bytes()) > most {
+        let max_bytes = self.max_message_bytes.0.unwrap_or(message_max_bytes.into());
+        if u64::from(batch.size_bytes()) > max_bytes {
             return Err(ErrorCode::MessageTooLarge);
         }
         if self.cleanup.compact || batch.has_own_timestamps() || self.timestamp_before_max.0.is_some() {
@@ -63,7 +63,7 @@ impl LogConfig {
         if self.log_append_time {
             batch = batch.appended_at(now.cast_signed());
         }
-        if u64::from(batch.size_bytes()) > most {
+        if u64::from(batch.size_bytes()) > max_bytes {
             Err(ErrorCode::MessageTooLarge)
         } else if batch.size_bytes() > self.segment_size() {
             Err(ErrorCode::RecordListTooLarge)

@@ -57,7 +57,7 @@ impl World {
                     _ => format!("Controller {}", self.setup().controller_id(node.number())),
                 };
                 match Feature::named(name).map(|feature| version.supported(feature).into_inner()) {
-                    Some((least, most @ 1..)) => format!("{who} only supports versions {least}-{most}"),
+                    Some((min, max @ 1..)) => format!("{who} only supports versions {min}-{max}"),
                     _ => format!("{who} does not support this feature."),
                 }
             }

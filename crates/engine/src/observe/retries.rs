@@ -238,7 +238,7 @@ impl Focus<'_> {
         let share = (RetriesView::LISTED / partitions).max(1);
         for (id, from, end) in self.waiting_for(role) {
             view.waiting += self.count_forwarded(id, from, end);
-            let most = RetriesView::LISTED.min(view.first.len() + share);
+            let max_listed = RetriesView::LISTED.min(view.first.len() + share);
             let Some(replica) = self.leader_replica(id) else {
                 continue;
             };
@@ -246,11 +246,11 @@ impl Focus<'_> {
             for entry in log.entries_from(from).filter(|entry| !log.is_aborted(entry)) {
                 let batch = &entry.batch;
                 for ((offset, record), headers) in entry.records().zip(batch.headers()) {
-                    if offset >= from && view.first.len() < most {
+                    if offset >= from && view.first.len() < max_listed {
                         view.first.push(failed_view(id, offset, record, *headers));
                     }
                 }
-                if view.first.len() >= most {
+                if view.first.len() >= max_listed {
                     break;
                 }
             }

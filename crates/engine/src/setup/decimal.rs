@@ -12,8 +12,11 @@ pub fn parse(text: &str, places: u32) -> Result<u64, String> {
     }
     let fraction = fraction.trim_end_matches('0');
     if fraction.len() > places as usize {
-        let least = format(1, places);
-        return Err(format!("{} is too fine: the smallest step is {least}", shorten(text)));
+        let smallest_step = format(1, places);
+        return Err(format!(
+            "{} is too fine: the smallest step is {smallest_step}",
+            shorten(text)
+        ));
     }
     let padded = format!("{whole}{fraction:0<width$}", width = places as usize);
     padded.parse().map_err(|_| format!("{} is too large", shorten(text)))

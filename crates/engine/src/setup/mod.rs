@@ -162,11 +162,11 @@ impl Setup {
     /// Returns the feature levels with which the cluster is formatted at the start.
     #[must_use]
     pub fn formatted(&self) -> FeatureLevels {
-        let most = self.version.metadata_level();
+        let max_level = self.version.metadata_level();
         let wanted = RELEASES
             .get(usize::from(self.release))
             .and_then(|name| metadata_level(name));
-        FeatureLevels::formatted(wanted.map_or(most, |level| level.min(most)))
+        FeatureLevels::formatted(wanted.map_or(max_level, |level| level.min(max_level)))
             .at_most(
                 Feature::EligibleLeaders,
                 self.controller.eligible_leader_replicas.into(),
@@ -293,7 +293,7 @@ impl Setup {
 
     /// The number of brokers, including those that the script adds later.
     #[must_use]
-    pub fn most_brokers(&self) -> u8 {
+    pub fn max_brokers(&self) -> u8 {
         let added = self
             .commands
             .iter()

@@ -14,15 +14,17 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     {
         return Some(NodeId::System(system));
     }
-    let kinds = NodeSet::KINDS.iter().map(|kind| (kind.prefix, kind.node, kind.most));
+    let kinds = NodeSet::KINDS
+        .iter()
+        .map(|kind| (kind.prefix, kind.node, kind.max_number));
     let workers = ("w", NodeId::Worker as fn(u8) -> NodeId, WorkQueueConfig::MAX_WORKERS);
-    kinds.chain([workers]).find_map(|(prefix, node, most)| {
+    kinds.chain([workers]).find_map(|(prefix, node, max)| {
         let number = text.strip_prefix(prefix)?;
         // Real clients cannot be named one by one, only as a whole.
         let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
         // A replacement consumer gets a new number, so consumer numbers can exceed the maximum.
-        (is_plain && (number <= most || prefix == "c")).then(|| node(number))
+        (is_plain && (number <= max || prefix == "c")).then(|| node(number))
     })
 }
 
@@ -39,7 +41,7 @@ pub(crate) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
             .filter(|set| *set != NodeSet::default());
         let whole = || {
             let kind = NodeSet::KINDS.iter().find(|kind| kind.prefix == part)?;
-            Some((1..=kind.most).map(kind.node).collect())
+            Some((1..=kind.max_number).map(kind.node).collect())
         };
         let all = (part == "all").then_some(NodeSet::ALL);
         let Some(nodes) = one.or(all).or_else(whole) else {

@@ -70,11 +70,11 @@ fn distance(a: &str, b: &str) -> usize {
     for (i, c) in a.chars().enumerate() {
         let mut row = vec![i + 1];
         for (j, d) in b.iter().enumerate() {
-            let mut least = (last[j] + usize::from(c != *d)).min(last[j + 1] + 1).min(row[j] + 1);
+            let mut min = (last[j] + usize::from(c != *d)).min(last[j + 1] + 1).min(row[j] + 1);
             if j > 0 && left == Some(*d) && b[j - 1] == c {
-                least = least.min(before[j - 1] + 1);
+                min = min.min(before[j - 1] + 1);
             }
-            row.push(least);
+            row.push(min);
         }
         before = std::mem::replace(&mut last, row);
         left = Some(c);

@@ -214,12 +214,13 @@ impl World {
         true
     }
 
-    /// Lets the producers' applications send up to `most` records, until another event is due or `moment` has passed.
-    /// Returns the number sent. This is the hot path, and needs no incarnation check, because a producer has only one.
+    /// Lets the producers' applications send up to `max_records` records, until another event is due or `moment` has
+    /// passed. Returns the number sent. This is the hot path, and needs no incarnation check, because a producer has
+    /// only one.
     #[inline(never)]
-    fn send_records(&mut self, moment: Micros, most: u32) -> u32 {
+    fn send_records(&mut self, moment: Micros, max_records: u32) -> u32 {
         let mut sent = 0;
-        while sent < most
+        while sent < max_records
             && let Some(arrival) = self.queue.pop_arrival(moment)
         {
             sent += 1;

@@ -198,7 +198,7 @@ impl Processes {
     /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
     /// exist.
     fn indices_of(&self, node: NodeId) -> Option<(usize, usize)> {
-        let index = |n: u8, most: u8| (1..=most).contains(&n).then(|| usize::from(n) - 1);
+        let index = |n: u8, max: u8| (1..=max).contains(&n).then(|| usize::from(n) - 1);
         let clients = || self.all.len() - usize::from(self.consumers);
         match node {
             NodeId::Broker(n) => Some((index(n, self.brokers)?, 0)),

@@ -99,7 +99,7 @@ impl Partials {
     }
 
     /// The highest number of counts that make up a subject's total.
-    pub(super) fn most(&self) -> u32 {
+    pub(super) fn max_partials(&self) -> u32 {
         self.subjects.iter().map(|sum| sum.partials).max().unwrap_or(0)
     }
 }
@@ -121,7 +121,7 @@ mod tests {
         }
         assert_eq!(partials.total(ad), (11, 4));
         assert_eq!(partials.total(salted), (0, 0), "a key is no subject");
-        assert_eq!(partials.most(), 4);
+        assert_eq!(partials.max_partials(), 4);
         let counts: Vec<_> = partials
             .counts(ad)
             .map(|one| (one.consumer, one.key, one.count))

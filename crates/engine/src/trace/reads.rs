@@ -147,9 +147,9 @@ impl Reads {
 
     /// The highest number of counts that make up a subject's total.
     #[must_use]
-    pub fn most_partials(&self) -> u32 {
+    pub fn max_partials(&self) -> u32 {
         match &self.partials {
-            Some(partials) => partials.most(),
+            Some(partials) => partials.max_partials(),
             None => u32::from(self.processed > 0),
         }
     }

@@ -113,19 +113,19 @@ impl PartitionWrites {
         self.by_subject.get(subject.index()).copied().map_or(0, u64::from)
     }
 
-    /// Returns the index and record count of up to `most` subjects with the most records, in descending order of count.
-    /// Makes a single pass, because it runs on each screen refresh.
+    /// Returns the index and record count of up to `limit` subjects with the most records, in descending order of
+    /// count. Makes a single pass, because it runs on each screen refresh.
     #[must_use]
-    pub fn top(&self, most: usize) -> Vec<(usize, u64)> {
-        let mut top: Vec<(usize, u64)> = Vec::with_capacity(most + 1);
+    pub fn top(&self, limit: usize) -> Vec<(usize, u64)> {
+        let mut top: Vec<(usize, u64)> = Vec::with_capacity(limit + 1);
         for (index, count) in self.by_subject.iter().enumerate().filter(|(_, count)| **count > 0) {
             let count = u64::from(*count);
-            if top.len() == most && top.last().is_some_and(|(_, least)| *least >= count) {
+            if top.len() == limit && top.last().is_some_and(|(_, min)| *min >= count) {
                 continue;
             }
             let rank = top.partition_point(|(_, above)| *above >= count);
             top.insert(rank, (index, count));
-            top.truncate(most);
+            top.truncate(limit);
         }
         top
     }

@@ -36,8 +36,8 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Stri
             "Invalid value [{list}] for configuration {name}: {name} must be the literal '*' or a list of replicas in \
              the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],..."
         )
-    } else if let Some((least, most)) = lags.filter(|(least, most)| least > most) {
-        format!("conflict topic config setting min.compaction.lag.ms ({least}) > max.compaction.lag.ms ({most})")
+    } else if let Some((min, max)) = lags.filter(|(min, max)| min > max) {
+        format!("conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})")
     } else {
         return Ok(());
     })

@@ -189,7 +189,7 @@ impl ConfigDefinition {
     /// The message of Kafka's `ConfigException`, which calls the config `name`.
     pub fn check(&self, name: &str, value: &str) -> Result<String, String> {
         let wrong = |shown: &str, why: &str| Err(format!("Invalid value {shown} for configuration {name}: {why}"));
-        let (least, most) = self.bounds().unwrap_or_default();
+        let (min, max) = self.bounds().unwrap_or_default();
         let value = value.trim();
         if let Some(plain) = without_exponent(value).filter(|_| self.kind == "DOUBLE") {
             return self.check(name, &plain);
@@ -232,11 +232,11 @@ impl ConfigDefinition {
         match number {
             None => wrong(value, &format!("Not a number of type {}", self.kind)),
             Some(_) if self.kind == "DOUBLE" && !value.contains('.') => self.check(name, &format!("{value}.0")),
-            Some(number) if least.parse().is_ok_and(|least: i64| number < least) => {
-                wrong(value, &format!("Value must be at least {least}"))
+            Some(number) if min.parse().is_ok_and(|min: i64| number < min) => {
+                wrong(value, &format!("Value must be at least {min}"))
             }
-            Some(number) if most.parse().is_ok_and(|most: i64| number > most) => {
-                wrong(value, &format!("Value must be no more than {most}"))
+            Some(number) if max.parse().is_ok_and(|max: i64| number > max) => {
+                wrong(value, &format!("Value must be no more than {max}"))
             }
             Some(_) if self.kind == "DOUBLE" => Ok(as_double(value)),
             Some(number) => Ok(number.to_string()),

@@ -49,8 +49,8 @@ impl Estimate {
         let (peak, record) = (design.peak_rate(), &design.challenge.record);
         let work_us = slowest_work_us(&design.challenge);
         let busy = (peak * work_us) as f64 / 1e6;
-        let least = busy.ceil().max(1.0);
-        let most = 2.0 * least + 1.0;
+        let min = busy.ceil().max(1.0);
+        let max = 2.0 * min + 1.0;
         let (peak, work) = (grouped(peak), time_exact(work_us));
         Self {
             question: "How many consumers, and so how many partitions, keep up at the peak?",
@@ -59,10 +59,10 @@ impl Estimate {
                  spread evenly."
             ),
             unit: "consumers",
-            range: least..=most,
+            range: min..=max,
             arithmetic: format!(
                 "{peak} a second × {work} keep {} consumers busy. Each consumer needs its own partition. With headroom, \
-                 {least} to {most} are sensible.",
+                 {min} to {max} are sensible.",
                 four_digits_rounded(busy)
             ),
         }
@@ -110,13 +110,13 @@ impl Estimate {
         (exact, unit): (f64, &'static str),
     ) -> Self {
         let range = exact / 2.0..=exact * 2.0;
-        let [exact, least, most] = [exact, *range.start(), *range.end()].map(four_digits_rounded);
+        let [exact, min, max] = [exact, *range.start(), *range.end()].map(four_digits_rounded);
         Self {
             question,
             facts,
             unit,
             range,
-            arithmetic: format!("{product} = {exact} {unit}. Anything from {least} to {most} is close enough."),
+            arithmetic: format!("{product} = {exact} {unit}. Anything from {min} to {max} is close enough."),
         }
     }
 }

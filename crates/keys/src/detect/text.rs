@@ -73,12 +73,12 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
         let count = texts.iter().filter(is_in).count();
         // Lines without the separator may continue a value. Only a tab never occurs in a key, so a tab needs fewer
         // lines.
-        let least = if marks == "\t" {
+        let min_count = if marks == "\t" {
             texts.len().div_ceil(4)
         } else {
             texts.len() - texts.len() / 20
         };
-        if start > 0 && is_made_for_it && count >= least {
+        if start > 0 && is_made_for_it && count >= min_count {
             return Some(marks);
         }
     }

@@ -231,11 +231,11 @@ fn line_ends(row: &[u8]) -> u64 {
 }
 
 /// Reads the first rows of a file with their columns, to guess its layout. An incomplete row is left out.
-pub(crate) fn sample_rows(start: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
+pub(crate) fn sample_rows(start: &[u8], separator: u8, max_rows: usize) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     let mut file = Delimited::new(separator, false);
     let mut rest = start;
-    while rows.len() < most && file.parse(rest) {
+    while rows.len() < max_rows && file.parse(rest) {
         rest = &rest[file.taken..];
         let starts = [0].into_iter().chain(file.ends[..file.ends_used].iter().copied());
         let spans = starts.zip(&file.ends[..file.ends_used]);
@@ -244,7 +244,7 @@ pub(crate) fn sample_rows(start: &[u8], separator: u8, most: usize) -> Vec<Vec<S
         file.forget_row();
     }
     if rows.is_empty() && !rest.ends_with(b"\n") && file.parse(b"\n") {
-        return sample_rows(&[start, b"\n"].concat(), separator, most);
+        return sample_rows(&[start, b"\n"].concat(), separator, max_rows);
     }
     rows
 }

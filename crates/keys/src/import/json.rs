@@ -192,9 +192,9 @@ impl<'p> Visitor<'_> for Name<'p> {
     }
 }
 
-/// Lists up to `most` scalar fields of a JSON value, with their paths and texts. The text of null is `None`. A bare
-/// string or number is one field with the empty path. Returns `None` if the value is an array, or is not JSON.
-pub(crate) fn fields(line: &str, most: usize) -> Option<Vec<(String, Option<String>)>> {
+/// Lists up to `max_fields` scalar fields of a JSON value, with their paths and texts. The text of null is `None`. A
+/// bare string or number is one field with the empty path. Returns `None` if the value is an array, or is not JSON.
+pub(crate) fn fields(line: &str, max_fields: usize) -> Option<Vec<(String, Option<String>)>> {
     if !line.trim_start().starts_with('{') {
         let whole: &RawValue = serde_json::from_str(line).ok()?;
         return Some(vec![(String::new(), shown(whole.get())?)]);
@@ -203,7 +203,7 @@ pub(crate) fn fields(line: &str, most: usize) -> Option<Vec<(String, Option<Stri
     let listing = Listing {
         prefix: "",
         fields: &mut fields,
-        most,
+        max_fields,
         steps: 0,
     };
     list_in(line, listing).ok()?;
@@ -225,7 +225,7 @@ fn list_in(object: &str, listing: Listing<'_>) -> serde_json::Result<()> {
 struct Listing<'l> {
     prefix: &'l str,
     fields: &'l mut Vec<(String, Option<String>)>,
-    most: usize,
+    max_fields: usize,
     steps: usize,
 }
 
@@ -248,11 +248,11 @@ impl<'de> Visitor<'de> for Listing<'_> {
                 let listing = Listing {
                     prefix: &path,
                     fields: self.fields,
-                    most: self.most,
+                    max_fields: self.max_fields,
                     steps: self.steps + 1,
                 };
                 list_in(value, listing).map_err(A::Error::custom)?;
-            } else if let Some(shown) = shown(value).filter(|_| self.fields.len() < self.most) {
+            } else if let Some(shown) = shown(value).filter(|_| self.fields.len() < self.max_fields) {
                 self.fields.push((path, shown));
             }
         }

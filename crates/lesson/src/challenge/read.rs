@@ -124,9 +124,9 @@ fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize
     if count.contains(&tables.len()) {
         return Ok(tables);
     }
-    let (name, least, most) = (value.name(), count.start(), count.end());
+    let (name, min, max) = (value.name(), count.start(), count.end());
     let message = format!(
-        "a challenge has {least} to {most} of [[challenge.{name}]], not {}",
+        "a challenge has {min} to {max} of [[challenge.{name}]], not {}",
         tables.len()
     );
     Err(value.name_error(message))

@@ -133,12 +133,12 @@ fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<Contro
 fn read_values(
     control: &Table,
     list: &Value,
-    most: usize,
+    max_values: usize,
     known: &Known,
     faults: &mut Faults,
 ) -> Result<Vec<ControlValue>, Told> {
     let entries: Vec<(String, Option<Table>)> = if list.is_table() {
-        let numbers = read_range(list, faults)?.take(most + 1);
+        let numbers = read_range(list, faults)?.take(max_values + 1);
         numbers.map(|number| (number.to_string(), None)).collect()
     } else {
         let items = faults.take(list.list())?;
@@ -155,8 +155,8 @@ fn read_values(
             Ok((value.unwrap_or_default(), Some(own)))
         })?
     };
-    if !(2..=most).contains(&entries.len()) {
-        return Err(faults.add(list.error(format!("a {} has 2 to {most} values", list.name()))));
+    if !(2..=max_values).contains(&entries.len()) {
+        return Err(faults.add(list.error(format!("a {} has 2 to {max_values} values", list.name()))));
     }
     // A wrong `do` is wrong for most values, so only the first mistake is reported.
     let read = |(value, own): &(String, Option<Table>)| {

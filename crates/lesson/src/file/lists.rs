@@ -16,7 +16,7 @@ pub(crate) fn read<'a>(
     setup: &mut Setup,
     (doubts, faults): (&mut Doubts, &mut Faults),
 ) -> Vec<Value<'a>> {
-    let (what, first, list, most) = match scope {
+    let (what, first, list, max_count) = match scope {
         Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
         _ => ("a group", Setting::GROUP_ID, Setting::MORE_GROUPS, Limits::MAX_GROUPS),
     };
@@ -43,7 +43,7 @@ pub(crate) fn read<'a>(
             }
             match scope {
                 _ if is_first => first.apply(&name, setup).map_err(|message| value.error(message))?,
-                _ if names.len() == most => return Err(value.error(format!("a run can have {most} {kind}s"))),
+                _ if names.len() == max_count => return Err(value.error(format!("a run can have {max_count} {kind}s"))),
                 Scope::Topic => _ = setup.topics.add(&name),
                 _ => _ = setup.groups.add(&name, GroupSetup::default().consumers),
             }

@@ -45,9 +45,9 @@ pub(crate) fn read_file<T>(
 ) -> Result<T, ScenarioErrors> {
     let mut faults = Faults::default();
     if source.len() > MAX_FILE_BYTES {
-        let most = grouped_ascii(MAX_FILE_BYTES as u64);
+        let max_bytes = grouped_ascii(MAX_FILE_BYTES as u64);
         let told =
-            faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {most} bytes")));
+            faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {max_bytes} bytes")));
         return faults.end(Err(told));
     }
     let (root, errors) = DeTable::parse_recoverable(source);

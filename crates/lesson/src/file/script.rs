@@ -36,15 +36,18 @@ pub(crate) fn open<'a>(root: &Table<'a>, doubts: &mut Doubts, faults: &mut Fault
 fn tables<'a>(
     script: &Table<'a>,
     name: &str,
-    (what, most): (&'static str, usize),
+    (what, max_entries): (&'static str, usize),
     faults: &mut Faults,
 ) -> Result<Vec<Table<'a>>, Told> {
     let Some(value) = script.get(name) else {
         return Ok(Vec::new());
     };
     let tables = faults.take(value.tables(what))?;
-    if tables.len() > most {
-        let message = format!("{name} has {} entries, and at most {most} are allowed", tables.len());
+    if tables.len() > max_entries {
+        let message = format!(
+            "{name} has {} entries, and at most {max_entries} are allowed",
+            tables.len()
+        );
         return Err(faults.add(value.error(message)));
     }
     Ok(tables)

@@ -38,13 +38,13 @@ const FIELDS: [&str; 21] = [
     "expect",
 ];
 
-pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Step>, Told> {
+pub(crate) fn read(root: &Table, max_steps: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Step>, Told> {
     let Some(value) = root.get("step") else {
         return Ok(Vec::new());
     };
     let tables = faults.take(value.tables("a step"))?;
-    if tables.len() > most {
-        let message = format!("there are {} steps, and at most {most} are allowed", tables.len());
+    if tables.len() > max_steps {
+        let message = format!("there are {} steps, and at most {max_steps} are allowed", tables.len());
         return Err(faults.add(value.error(message)));
     }
     let (mut earliest, mut details) = (0, Details::USUAL);

@@ -162,7 +162,7 @@ impl ProofCheckpoint {
     pub fn holds(&self, value: u64) -> bool {
         match (self.equals.or(self.at_least), self.equals.or(self.at_most)) {
             (None, None) => false,
-            (least, most) => (least.unwrap_or(0)..=most.unwrap_or(u64::MAX)).contains(&value),
+            (min, max) => (min.unwrap_or(0)..=max.unwrap_or(u64::MAX)).contains(&value),
         }
     }
 }

@@ -46,7 +46,7 @@ impl HitKind {
     }
 
     /// Returns the maximum number of results of this kind.
-    pub(super) fn most_hits(self) -> usize {
+    pub(super) fn max_hits(self) -> usize {
         match self {
             Self::Lesson => 5,
             Self::Term => 2,

@@ -57,8 +57,8 @@ impl SearchIndex {
         let meant: Vec<String> = typed.iter().map(mend).collect();
         let wanted = without_fillers(meant.clone());
         let scores = self.scores(&meant, &wanted);
-        let most = scores.values().map(|score| score.words).max().unwrap_or(0);
-        let is_good = |(_, score): &(usize, Score)| score.words == most && 2 * most > wanted.len();
+        let max_matched = scores.values().map(|score| score.words).max().unwrap_or(0);
+        let is_good = |(_, score): &(usize, Score)| score.words == max_matched && 2 * max_matched > wanted.len();
         let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(is_good).collect();
         sort_by_key(&mut ranked, |(_, score)| Reverse(score.points));
 
@@ -71,7 +71,7 @@ impl SearchIndex {
                 .iter()
                 .map(|(number, score)| (&self.documents[*number], score.points));
             let found = found.filter(move |(document, _)| document.kind == kind);
-            found.take(kind.most_hits())
+            found.take(kind.max_hits())
         };
         let found = HitKind::ALL.into_iter().flat_map(of_kind);
         let hits: Vec<Hit> = found

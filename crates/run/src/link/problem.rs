@@ -56,10 +56,10 @@ pub struct LinkTooLong {
 
 impl fmt::Display for LinkTooLong {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let most = Link::MAX_CHARS;
+        let max_chars = Link::MAX_CHARS;
         write!(
             f,
-            "it would have {} characters, but at most {most} are safe: use fewer keys of your own, or less text",
+            "it would have {} characters, but at most {max_chars} are safe: use fewer keys of your own, or less text",
             self.chars
         )
     }

@@ -128,8 +128,8 @@ impl LastRecords {
     }
 }
 
-fn push_bounded(records: &mut VecDeque<StreamRecord>, record: StreamRecord, most: usize) {
-    if records.len() == most {
+fn push_bounded(records: &mut VecDeque<StreamRecord>, record: StreamRecord, max_len: usize) {
+    if records.len() == max_len {
         records.pop_front();
     }
     records.push_back(record);

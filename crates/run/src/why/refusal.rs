@@ -43,8 +43,8 @@ impl PermissionStatus {
                     && (operation == acl.operation || operation == AclOperation::Describe)
             }
         };
-        let least = world.setup().required_acls().into_iter().filter(helps);
-        let missing_first = least
+        let required = world.setup().required_acls().into_iter().filter(helps);
+        let missing_first = required
             .map(|acl| Self::new(acl, world))
             .min_by_key(|permission| permission.is_held);
         missing_first.unwrap_or(denied)

@@ -126,7 +126,7 @@ fn cell(value: Option<u64>, unit: Unit) -> ComparedValue {
 /// The key with the most records out of order in each run.
 fn worst(worlds: [Focus; 2]) -> ComparedRow {
     let cells = worlds.map(|world| {
-        let worst = most(world, |world, key| world.reads().about(key).out_of_order);
+        let worst = key_with_max(world, |world, key| world.reads().about(key).out_of_order);
         ComparedValue {
             of: worst.map(|(key, _)| world.dictionary().key_text(key).to_string()),
             ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
@@ -139,7 +139,7 @@ fn worst(worlds: [Focus; 2]) -> ComparedRow {
 /// Builds the row with the number of partitions that must be read to aggregate the left run's busiest key.
 fn reads(worlds: [Focus; 2]) -> ComparedRow {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
-    let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);
+    let busiest = key_with_max(worlds[0], |world, key| world.writes().about(key).sent);
     let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
     let cells = worlds.map(|world| {
         let known = key.filter(|key| world.dictionary().find_key(key).is_some());
@@ -165,14 +165,14 @@ fn moves(moved: Moved) -> [ComparedRow; 2] {
 }
 
 /// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.
-fn most(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
+fn key_with_max(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
     let subjects = (0..world.writes().subjects.len())
         .rev()
         .filter_map(|index| world.dictionary().key_at(index));
-    let most = subjects
+    let max = subjects
         .map(|key| (key, count(world, key)))
         .max_by_key(|(_, count)| *count);
-    most.filter(|(_, most)| *most > 0)
+    max.filter(|(_, max)| *max > 0)
 }
 
 /// The side with the better value. Differences of less than 2 % count as chance.

@@ -235,9 +235,9 @@ impl<'r> Sheet<'r> {
     }
 
     /// Applies hysteresis to a measured value: returns the previous value, unless the new one differs by more than 7 %
-    /// and by more than `least`.
-    pub(crate) fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
-        self.motion.settle(part, value, least)
+    /// and by more than `min_change`.
+    pub(crate) fn settle(&mut self, part: impl Hash, value: f64, min_change: f64) -> f64 {
+        self.motion.settle(part, value, min_change)
     }
 
     /// Returns the progress of an element's entry animation, from 0 to 1. After a jump in time it is 1 at once.

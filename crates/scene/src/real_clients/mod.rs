@@ -9,11 +9,11 @@ pub(crate) const SHORT_NAME: usize = 19;
 /// The maximum length of a `client.id` in a list or a sentence, in characters.
 pub(crate) const LONG_NAME: usize = 36;
 
-/// Formats a `client.id`, which can be empty or of any length, as a label of at most `most` characters.
-pub(crate) fn client_name(world: &World, client_id: &str, most: usize) -> String {
+/// Formats a `client.id`, which can be empty or of any length, as a label of at most `max_chars` characters.
+pub(crate) fn client_name(world: &World, client_id: &str, max_chars: usize) -> String {
     match client_id {
         "" => "no client.id".to_owned(),
-        _ => shortened_among(client_id, &world.dictionary().client_ids(), most),
+        _ => shortened_among(client_id, &world.dictionary().client_ids(), max_chars),
     }
 }
 

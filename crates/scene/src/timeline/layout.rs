@@ -6,13 +6,17 @@ use partitura_run::history::{Bucket, History, Mark};
 
 const SECOND: Micros = 1_000_000;
 
-/// Returns the times of the axis ticks, from 0 to `span` at a round interval. There are at most `most` ticks, where a
-/// limit below 2 counts as 2.
-pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
+/// Returns the times of the axis ticks, from 0 to `span` at a round interval. There are at most `max_ticks` ticks,
+/// where a limit below 2 counts as 2.
+pub fn ticks(span: Micros, max_ticks: u64) -> Vec<Micros> {
     const STEPS_S: [Micros; 15] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600];
-    let most = most.max(2);
-    let fits = |step: &Micros| span / step < most;
-    let step = STEPS_S.iter().map(|s| s * SECOND).find(fits).unwrap_or(span / most + 1);
+    let max_ticks = max_ticks.max(2);
+    let fits = |step: &Micros| span / step < max_ticks;
+    let step = STEPS_S
+        .iter()
+        .map(|s| s * SECOND)
+        .find(fits)
+        .unwrap_or(span / max_ticks + 1);
     (0..=span / step).map(|n| n * step).collect()
 }
 
@@ -40,7 +44,7 @@ pub struct Curves {
     /// The top of the throughput scale, in records per second.
     pub max_per_second: u64,
     /// The top of the lag scale, in records.
-    pub most_lag: u64,
+    pub max_lag: u64,
 }
 
 /// Computes the throughput and lag curves up to `now`. Throughput is a moving average, because at 20 records per second
@@ -57,9 +61,9 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
     };
     let per_second: Vec<u64> = (0..whole).map(mean).collect();
     let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
-    let most_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
+    let max_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
     let x = |index: usize| position((index as u64 + 1) * width, span);
-    let scaled = |value: u64, most: u64| if most == 0 { 0.0 } else { value as f64 / most as f64 };
+    let scaled = |value: u64, max: u64| if max == 0 { 0.0 } else { value as f64 / max as f64 };
     Curves {
         throughput: per_second
             .iter()
@@ -69,27 +73,27 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
         lag: buckets[..whole]
             .iter()
             .enumerate()
-            .map(|(i, b)| (x(i), scaled(b.lag, most_lag)))
+            .map(|(i, b)| (x(i), scaled(b.lag, max_lag)))
             .collect(),
         max_per_second,
-        most_lag,
+        max_lag,
     }
 }
 
 /// Scales the curves of two runs alike.
 pub fn to_one_scale(one: &mut Curves, other: &mut Curves) {
     let per_second = one.max_per_second.max(other.max_per_second);
-    let lag = one.most_lag.max(other.most_lag);
+    let lag = one.max_lag.max(other.max_lag);
     for curves in [one, other] {
         squeeze(&mut curves.throughput, curves.max_per_second, per_second);
-        squeeze(&mut curves.lag, curves.most_lag, lag);
-        (curves.max_per_second, curves.most_lag) = (per_second, lag);
+        squeeze(&mut curves.lag, curves.max_lag, lag);
+        (curves.max_per_second, curves.max_lag) = (per_second, lag);
     }
 }
 
-fn squeeze(points: &mut [(f64, f64)], most: u64, to: u64) {
-    if most < to {
-        let by = most as f64 / to as f64;
+fn squeeze(points: &mut [(f64, f64)], max: u64, to: u64) {
+    if max < to {
+        let by = max as f64 / to as f64;
         points.iter_mut().for_each(|(_, y)| *y *= by);
     }
 }
@@ -269,7 +273,7 @@ mod tests {
             throughput: vec![(0.5, y)],
             lag: vec![(0.5, y)],
             max_per_second: most,
-            most_lag: 10,
+            max_lag: 10,
         };
         let (mut low, mut high) = (curve(100, 0.8), curve(400, 0.5));
         to_one_scale(&mut low, &mut high);
@@ -305,7 +309,7 @@ mod tests {
                 .all(|(x, y)| (0.0..=1.0).contains(x) && (0.0..=1.0).contains(y))
         );
         assert_eq!(curves.max_per_second, 200);
-        assert_eq!(curves.most_lag, 200);
+        assert_eq!(curves.max_lag, 200);
     }
 
     #[test]

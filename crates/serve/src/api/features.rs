@@ -17,10 +17,10 @@ use std::ops::RangeInclusive;
 pub(super) fn versions() -> ApiVersionsResponse {
     let range = |(key, versions): (ApiKey, RangeInclusive<i16>)| {
         // Older librdkafka compresses only if the broker advertises Produce version 0.
-        let least = if key == ApiKey::Produce { 0 } else { *versions.start() };
+        let min_version = if key == ApiKey::Produce { 0 } else { *versions.start() };
         ApiVersion::default()
             .with_api_key(key as i16)
-            .with_min_version(least)
+            .with_min_version(min_version)
             .with_max_version(*versions.end())
     };
     ApiVersionsResponse::default().with_api_keys(offered_versions().into_iter().map(range).collect())
@@ -47,11 +47,13 @@ pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Cal
                 let finalized = finalized.with_min_version_level(level).with_max_version_level(level);
                 response.finalized_features.push(finalized);
             }
-            let (least, most) = version.unwrap_or_default().supported(feature).into_inner();
+            let (min_version, max_version) = version.unwrap_or_default().supported(feature).into_inner();
             // Before version 4, a client cannot read a range that begins at 0.
-            if most > 0 && (least > 0 || cx.version >= 4) {
+            if max_version > 0 && (min_version > 0 || cx.version >= 4) {
                 let supported = SupportedFeatureKey::default().with_name(name.into());
-                let supported = supported.with_min_version(least.into()).with_max_version(most.into());
+                let supported = supported
+                    .with_min_version(min_version.into())
+                    .with_max_version(max_version.into());
                 response.supported_features.push(supported);
             }
         }

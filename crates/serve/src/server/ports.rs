@@ -49,8 +49,8 @@ fn allow_all_connections() {
     {
         use nix::sys::resource::{Resource, getrlimit, setrlimit};
         let wanted = 3 * crate::ServeLimits::CONNECTIONS as nix::sys::resource::rlim_t;
-        if let Ok((now, most)) = getrlimit(Resource::RLIMIT_NOFILE) {
-            _ = setrlimit(Resource::RLIMIT_NOFILE, wanted.min(most).max(now), most);
+        if let Ok((now, hard_limit)) = getrlimit(Resource::RLIMIT_NOFILE) {
+            _ = setrlimit(Resource::RLIMIT_NOFILE, wanted.min(hard_limit).max(now), hard_limit);
         }
     }
 }

@@ -148,14 +148,14 @@ async fn read(
             () = hung_up(probe) => {}
         }
         let size = stream.read_u32().await.ok()? as usize;
-        let most = if shared.is_short_of_memory.load(Ordering::Relaxed) {
+        let max_bytes = if shared.is_short_of_memory.load(Ordering::Relaxed) {
             SMALL_REQUEST_BYTES
         } else {
             ServeLimits::REQUEST_BYTES
         };
-        if size > most {
+        if size > max_bytes {
             return Some(format!(
-                "it announces a request of {size} bytes, and at most {most} are taken now{hint}"
+                "it announces a request of {size} bytes, and at most {max_bytes} are taken now{hint}"
             ));
         }
         hint = "";

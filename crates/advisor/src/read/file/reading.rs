@@ -163,10 +163,10 @@ impl Reading {
         }
     }
 
-    /// Parses a count from 0 to `most`. For any other value, returns `None` and adds a caution that calls the count
+    /// Parses a count from 0 to `max`. For any other value, returns `None` and adds a caution that calls the count
     /// `what`.
-    pub(super) fn count(&mut self, what: &str, pair: &Pair, most: u32) -> Option<u32> {
-        let count = pair.value.parse().ok().filter(|count| *count <= most);
+    pub(super) fn count(&mut self, what: &str, pair: &Pair, max: u32) -> Option<u32> {
+        let count = pair.value.parse().ok().filter(|count| *count <= max);
         if count.is_none() {
             self.unknown_value(what, pair);
         }

@@ -46,13 +46,13 @@ impl DeclaredTopic {
             ));
         }
         let mut topic = Topic::new(&self.name.value, notation);
-        let mut count = |what: &str, pair: &Pair, most: u32| match pair.value.as_str() {
+        let mut count = |what: &str, pair: &Pair, max: u32| match pair.value.as_str() {
             "" | "-1" => None,
             "0" => {
                 reading.unknown_value(what, pair);
                 None
             }
-            _ => reading.count(what, pair, most),
+            _ => reading.count(what, pair, max),
         };
         topic.partition_count = count("The number of partitions", &self.partitions, MAX_PARTITIONS);
         topic.replication_factor = count("The replication factor", &self.replication_factor, MAX_NODES);

@@ -12,8 +12,8 @@ const MAX_OFFSET: u64 = 100_000_000_000_000;
 const MAX_GROUP_BYTES: usize = 255;
 const MAX_RACK_BYTES: usize = 40;
 
-fn at_most(text: &str, most: u32) -> Option<u32> {
-    text.parse().ok().filter(|number| *number <= most)
+fn at_most(text: &str, max: u32) -> Option<u32> {
+    text.parse().ok().filter(|number| *number <= max)
 }
 
 pub(super) fn node(text: &str) -> Option<NodeNumber> {

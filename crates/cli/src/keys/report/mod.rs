@@ -147,7 +147,7 @@ struct Client {
 struct For {
     now: u32,
     then: Option<u32>,
-    most: usize,
+    max_keys: usize,
 }
 
 impl Report {
@@ -165,13 +165,13 @@ impl Report {
                 .partitions
                 .map_or(of_file.unwrap_or(USUAL_PARTITIONS), |asked| asked.now),
             then: args.partitions.and_then(|asked| asked.then),
-            most: args.most(),
+            max_keys: args.max_keys(),
         };
         let name = |at: KeyAt| keys.key(at).to_owned();
         let computed = shares(keys, numbers.now);
         let in_file = import.key_partitions.shares(keys, numbers.now);
         let whole = keys.total().weight;
-        let top = keys.top(numbers.most).into_iter().map(|at| {
+        let top = keys.top(numbers.max_keys).into_iter().map(|at| {
             let Tally { rows, weight } = keys.tally(at);
             Key {
                 key: name(at),
@@ -263,7 +263,7 @@ impl Then {
             .top(keys.len())
             .into_iter()
             .map(|at| (at, keys.partition(at, from), keys.partition(at, to)));
-        let moves = key_partitions.filter(|(_, from, to)| from != to).take(numbers.most);
+        let moves = key_partitions.filter(|(_, from, to)| from != to).take(numbers.max_keys);
         Self {
             spread: Spread::of(&shares(keys, to)),
             moved_keys: moved.keys,

@@ -191,8 +191,8 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
             )),
-            Some((least, most)) if !most.is_empty() && value.parse::<u32>().is_ok() => {
-                Thrown::config(&format!("{name} must be in the range {least} to {most} inclusive."))
+            Some((min, max)) if !max.is_empty() && value.parse::<u32>().is_ok() => {
+                Thrown::config(&format!("{name} must be in the range {min} to {max} inclusive."))
             }
             _ => Thrown::config(&message),
         })

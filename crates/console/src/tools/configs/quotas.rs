@@ -198,9 +198,9 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         let count = lines.len();
         // The real tool copies the broker's map of quotas into one that is just large enough, which affects their
         // order.
-        let least = if is_scram { 16 } else { 1 };
+        let min_buckets = if is_scram { 16 } else { 1 };
         sort_by_key(&mut lines, |(hash, _)| {
-            [least, 16].map(|least| bucket(*hash, count, least))
+            [min_buckets, 16].map(|min_buckets| bucket(*hash, count, min_buckets))
         });
         lines.iter().for_each(|(_, line)| call.out(line));
     };

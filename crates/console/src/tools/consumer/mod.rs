@@ -95,13 +95,14 @@ fn run(call: &mut Call) -> Outcome {
     if position.0.is_empty() && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
         call.err("The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol");
     }
-    let most = call
+    let max_messages = call
         .options
         .number("max-messages")
         .inspect_err(|_| call.err("Processed a total of 0 messages"))?;
-    most.into_iter()
-        .filter(|most| *most >= 0)
-        .for_each(|most| fields.set("max.messages", &most));
+    max_messages
+        .into_iter()
+        .filter(|max_messages| *max_messages >= 0)
+        .for_each(|max_messages| fields.set("max.messages", &max_messages));
     fields.0.extend(position.0);
     let timeout_ms = call.options.number("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
     if let Err(thrown) = subscribe(call, (&client, &group), &given, &mut fields)? {

@@ -192,7 +192,10 @@ impl Job for ConsoleReader {
         }
         let total = self.count + self.letters as u64;
         call.err(&format!("Processed a total of {total} messages"));
-        let has_all = self.fields.number("max.messages").is_some_and(|most| total >= most);
+        let has_all = self
+            .fields
+            .number("max.messages")
+            .is_some_and(|max_messages| total >= max_messages);
         let ended = || Stop::Ours("The consumer has ended. The timeline says why.".to_owned());
         Err(self
             .end

@@ -118,15 +118,15 @@ fn run(call: &mut Call) -> Outcome {
 /// Returns the `RecordTooLargeException` that `send()` throws if a record with a value of this size exceeds
 /// `max.request.size`.
 pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown> {
-    let (bytes, most) = (
+    let (bytes, max_bytes) = (
         value_bytes + 88,
         properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576),
     );
     let message = format!(
-        "The message is {bytes} bytes when serialized which is larger than {most}, which is the value of the \
+        "The message is {bytes} bytes when serialized which is larger than {max_bytes}, which is the value of the \
         max.request.size configuration."
     );
-    (bytes > most).then(|| Thrown::api("RecordTooLarge", &message))
+    (bytes > max_bytes).then(|| Thrown::api("RecordTooLarge", &message))
 }
 
 /// Runs the checks of `ProducerConfig` and `KafkaProducer` that involve several properties. `linger_ms` and
@@ -147,13 +147,13 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
         );
         return Err(Thrown::config(&message).into());
     }
-    let least = fields
+    let min_delivery_timeout_ms = fields
         .number(Setting::LINGER_MS)
         .unwrap_or(linger_ms)
         .saturating_add(fields.number(Setting::REQUEST_TIMEOUT_MS).unwrap_or(timeout_ms));
     if fields
         .number(Setting::DELIVERY_TIMEOUT_MS)
-        .is_some_and(|timeout| timeout < least)
+        .is_some_and(|timeout| timeout < min_delivery_timeout_ms)
     {
         let cause =
             Thrown::config("delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms");

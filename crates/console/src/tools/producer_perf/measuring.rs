@@ -32,9 +32,9 @@ impl Measuring {
 
     fn print_news(&mut self, call: &Call, report: &PerfReport) {
         for window in report.windows.iter().skip(self.windows) {
-            let [rate, megabytes, mean, most] = metrics(window);
+            let [rate, megabytes, mean, max_ms] = metrics(window);
             call.out(&format!(
-                "{} records sent, {rate:.1} records/sec ({megabytes:.2} MB/sec), {mean:.1} ms avg latency, {most:.1} \
+                "{} records sent, {rate:.1} records/sec ({megabytes:.2} MB/sec), {mean:.1} ms avg latency, {max_ms:.1} \
                 ms max latency.",
                 window.records
             ));
@@ -128,11 +128,11 @@ fn percentile(stats: &PerfStats, permille: u64) -> u64 {
 }
 
 fn summary(stats: &PerfStats, kind: &str) -> String {
-    let [rate, megabytes, mean, most] = metrics(stats);
+    let [rate, megabytes, mean, max_ms] = metrics(stats);
     let [p50, p95, p99, p999] = [500, 950, 990, 999].map(|permille| percentile(stats, permille));
     format!(
         "{} {kind}records sent, {rate:.6} records/sec ({megabytes:.2} MB/sec), {mean:.2} ms avg latency, \
-        {most:.2} ms max latency, {p50} ms 50th, {p95} ms 95th, {p99} ms 99th, {p999} ms 99.9th.",
+        {max_ms:.2} ms max latency, {p50} ms 50th, {p95} ms 95th, {p99} ms 99th, {p999} ms 99.9th.",
         stats.records
     )
 }

@@ -214,11 +214,15 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
         ),
     ];
     let mut records = number("num-records")?;
-    if let Some((most, why)) = limits.into_iter().min().filter(|(most, _)| *most < records) {
+    if let Some((max_records, why)) = limits
+        .into_iter()
+        .min()
+        .filter(|(max_records, _)| *max_records < records)
+    {
         call.note(&format!(
-            "This test sends {most} of the {records} records, because {why}."
+            "This test sends {max_records} of the {records} records, because {why}."
         ));
-        records = most;
+        records = max_records;
     }
     fields.set("num.records", &records);
     fields.set("throughput", &throughput);

@@ -144,11 +144,11 @@ impl ConsumerApp {
 
     /// The delay plus or minus a random part, at most `retry.jitter.percent`. Without jitter no random number is drawn.
     pub(super) fn jittered(&self, delay_us: Micros, ctx: &mut AppCtx) -> Micros {
-        let most = delay_us * u64::from(self.config.application.jitter_percent) / 100;
-        if most == 0 {
+        let max_jitter_us = delay_us * u64::from(self.config.application.jitter_percent) / 100;
+        if max_jitter_us == 0 {
             return delay_us;
         }
-        delay_us - most + ctx.random().below_u64(2 * most + 1)
+        delay_us - max_jitter_us + ctx.random().below_u64(2 * max_jitter_us + 1)
     }
 
     /// Blocks the thread until the current retry record is due, if `retry.wait` is `sleep`. Returns whether the thread

@@ -23,9 +23,9 @@ pub(super) struct PartialCounts {
 }
 
 impl PartialCounts {
-    /// Deletes the oldest windows while there are more counts than `most`. The newest one stays.
-    fn limit_to(&mut self, most: usize) {
-        while self.latest.len() > most
+    /// Deletes the oldest windows while there are more counts than `max_counts`. The newest one stays.
+    fn limit_to(&mut self, max_counts: usize) {
+        while self.latest.len() > max_counts
             && let (Some((&(oldest, _), _)), Some((&(newest, _), _))) =
                 (self.latest.first_key_value(), self.latest.last_key_value())
             && oldest < newest

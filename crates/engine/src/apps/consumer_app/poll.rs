@@ -113,12 +113,13 @@ impl ConsumerApp {
             if self.has_workers() {
                 return self.poll_for_workers(ctx);
             }
-            let (most, stream) = (self.max_poll_records(), &self.config.application.stream);
+            let (max_records, stream) = (self.max_poll_records(), &self.config.application.stream);
             let work = &mut self.state.work;
             let has_records = if stream.is_kafka_streams() && self.consumer.config().topics.len() > 1 {
-                self.consumer.poll_by_timestamp((most, stream.max_idle.0), work, ctx)
+                self.consumer
+                    .poll_by_timestamp((max_records, stream.max_idle.0), work, ctx)
             } else {
-                self.consumer.poll_records(most, work, ctx)
+                self.consumer.poll_records(max_records, work, ctx)
             };
             self.handle_events(ctx);
             if has_records {
@@ -135,8 +136,8 @@ impl ConsumerApp {
     /// Polls as many records as the workers have capacity for, and then commits what they have finished.
     fn poll_for_workers(&mut self, ctx: &mut AppCtx) {
         loop {
-            let most = self.max_poll_records().min(self.state.workers.free_capacity());
-            let has_records = self.consumer.poll_records(most, &mut self.state.work, ctx);
+            let max_records = self.max_poll_records().min(self.state.workers.free_capacity());
+            let has_records = self.consumer.poll_records(max_records, &mut self.state.work, ctx);
             self.handle_events(ctx);
             if !has_records || self.dies_after(CallName::Poll, ctx) {
                 break;

@@ -12,7 +12,7 @@ use std::ops::Range;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Printing {
     /// The number of records after which the console consumer exits (`--max-messages`).
-    pub most: u64,
+    pub max_messages: u64,
     /// The partition and start offset from `--partition` and `--offset`. If set, the consumer joins no group.
     pub assigned: Option<(PartitionId, SeekTo)>,
     /// Whether the console consumer's group is part of the setup. Only then do its records count in the metrics.
@@ -73,7 +73,7 @@ impl ConsumerApp {
     #[inline]
     pub(super) fn left_to_print(&self) -> u64 {
         let printing = self.config.printing.as_ref();
-        printing.map_or(u64::MAX, |own| own.most - self.printer.count)
+        printing.map_or(u64::MAX, |own| own.max_messages - self.printer.count)
     }
 
     /// Prints the polled records. They take no time, and none of them fails.

@@ -100,8 +100,8 @@ impl ConsumerApp {
             self.write_counts(from, &closed, ctx);
         } else {
             store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
-            let (most, all) = (stream.cache_bytes, self.state.stores.iter());
-            if all.map(|store| store.unwritten.cache_bytes).sum::<u64>() > most {
+            let (max_bytes, all) = (stream.cache_bytes, self.state.stores.iter());
+            if all.map(|store| store.unwritten.cache_bytes).sum::<u64>() > max_bytes {
                 self.flush_cache(task, ctx);
             }
         }

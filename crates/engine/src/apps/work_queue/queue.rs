@@ -162,8 +162,8 @@ impl WorkQueue {
             .copied()
         {
             self.in_flight.pop_front();
-            let most = self.config.max_receives;
-            if most > 0 && held.message.receives >= most {
+            let max_receives = self.config.max_receives;
+            if max_receives > 0 && held.message.receives >= max_receives {
                 note(WorkStep::DeadLettered, held.worker, &held.message, ctx);
                 self.add_dead_letter(held.message);
             } else {

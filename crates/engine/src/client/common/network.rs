@@ -190,12 +190,12 @@ impl NetworkClient {
     fn deadline(&self, request: &InFlightRequest) -> Micros {
         let is_open = self.connection(request.to, request.channel).state == ConnectionState::Open;
         let is_setup = request.opens && (self.config.kind == ClientKind::Consumer || !is_open);
-        let most = if is_setup {
+        let max_timeout_us = if is_setup {
             CONNECTION_SETUP_TIMEOUT_US
         } else {
             Micros::MAX
         };
-        request.sent_us + request.timeout_us.min(most)
+        request.sent_us + request.timeout_us.min(max_timeout_us)
     }
 
     /// Whether the timer for overdue responses has expired. If so, [`NetworkClient::overdue`] finds the requests.

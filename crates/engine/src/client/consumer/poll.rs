@@ -117,10 +117,10 @@ impl Consumer {
         self.look_up_positions(ctx)
     }
 
-    /// Moves at most `most` buffered records to `into`, and returns whether there were any. Also sends the next
+    /// Moves at most `max_records` buffered records to `into`, and returns whether there were any. Also sends the next
     /// fetches, so that they run while the application processes the records.
-    pub(crate) fn poll_records(&mut self, most: u32, into: &mut VecDeque<RecordRange>, ctx: &mut Ctx) -> bool {
-        let polled = self.fetcher.collect(most, into, &mut self.events, ctx);
+    pub(crate) fn poll_records(&mut self, max_records: u32, into: &mut VecDeque<RecordRange>, ctx: &mut Ctx) -> bool {
+        let polled = self.fetcher.collect(max_records, into, &mut self.events, ctx);
         self.end_poll(polled, ctx)
     }
 

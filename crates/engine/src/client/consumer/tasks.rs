@@ -77,7 +77,7 @@ impl Consumer {
     /// timestamps (KIP-353). `max_idle_us` is `max.task.idle.ms`.
     pub(crate) fn poll_by_timestamp(
         &mut self,
-        (most, max_idle_us): (u32, Option<Micros>),
+        (max_records, max_idle_us): (u32, Option<Micros>),
         into: &mut VecDeque<RecordRange>,
         ctx: &mut Ctx,
     ) -> bool {
@@ -88,9 +88,9 @@ impl Consumer {
         let mut tasks: Vec<Vec<usize>> = tasks.into_values().collect();
         let mut polled: Option<(u32, EventId)> = None;
         // The tasks take turns, so that a backlog of one does not hold up the others.
-        while !tasks.is_empty() && polled.is_none_or(|(records, _)| records < most) {
+        while !tasks.is_empty() && polled.is_none_or(|(records, _)| records < max_records) {
             tasks.retain(|slots| {
-                let has_capacity = polled.is_none_or(|(records, _)| records < most);
+                let has_capacity = polled.is_none_or(|(records, _)| records < max_records);
                 let Some(slot) = has_capacity
                     .then(|| self.next_of_task(slots, max_idle_us, ctx))
                     .flatten()

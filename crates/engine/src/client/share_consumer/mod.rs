@@ -249,9 +249,13 @@ impl ShareConsumer {
     /// Removes and returns the buffered records for one `poll()`: whole batches, until there are at least
     /// `max.poll.records` (`ShareFetchCollector.collect`).
     fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<Fetched> {
-        let most = self.config.consumer.max_poll_records.max(1) as usize;
-        let ends = self.buffer.iter().skip(most - 1).position(|record| record.ends_batch);
-        let count = ends.map_or(self.buffer.len(), |index| index + most);
+        let max_records = self.config.consumer.max_poll_records.max(1) as usize;
+        let ends = self
+            .buffer
+            .iter()
+            .skip(max_records - 1)
+            .position(|record| record.ends_batch);
+        let count = ends.map_or(self.buffer.len(), |index| index + max_records);
         if count > 0 {
             ctx.record_as_cause(Fact::Polled {
                 records: u32::try_from(count).unwrap_or(u32::MAX),

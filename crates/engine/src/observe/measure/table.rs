@@ -89,7 +89,7 @@ measures! { |s|
         = s.repair().map(|all| all.longest_delay_us);
     held (RunOrKey) "records that order.repair is holding"
         = s.of_key(|key| s.reads().held_about(key), || s.repair().map_or(0, |all| all.held));
-    most_held (Run) "most records that order.repair has held at a time" = s.repair().map(|all| all.most_held);
+    most_held (Run) "most records that order.repair has held at a time" = s.repair().map(|all| all.max_held);
 
     // Order.
     out_of_order (RunOrKey) "records that were processed after a later one about the same thing"
@@ -103,7 +103,7 @@ measures! { |s|
     aggregate (Key) "processed records about the key's subject, added up over all consumers and keys"
         = s.of_key(|key| s.reads().total_about(key).0, || 0);
     partials (RunOrKey) "counts that are added up for that total; of the run: the most of any subject"
-        = s.of_key(|key| s.reads().total_about(key).1.into(), || s.reads().most_partials().into());
+        = s.of_key(|key| s.reads().total_about(key).1.into(), || s.reads().max_partials().into());
 
     // Records.
     sent (Any) "records that send() took" [RECORDS "sent" Neither]

@@ -50,8 +50,8 @@ impl Replica {
         append: impl FnOnce(&mut Log) -> T,
     ) -> T {
         let appended = self.log.write(now, || config.write_back_us(broker, now), append);
-        let most = config.flush_messages_of(self.log.config());
-        if most.is_some_and(|most| self.log.unflushed() >= most) {
+        let max_unflushed = config.flush_messages_of(self.log.config());
+        if max_unflushed.is_some_and(|max_unflushed| self.log.unflushed() >= max_unflushed) {
             self.log.flush(now);
         }
         appended
@@ -65,9 +65,9 @@ impl Broker {
         let mut flushes = None;
         work.each_append(|partition, records| {
             if let Some(Replica { log, .. }) = self.replicas.get(partition)
-                && let Some(most) = self.config.flush_messages_of(log.config())
+                && let Some(max_unflushed) = self.config.flush_messages_of(log.config())
             {
-                *flushes.get_or_insert(0) += u64::from(log.unflushed() + records >= most);
+                *flushes.get_or_insert(0) += u64::from(log.unflushed() + records >= max_unflushed);
             }
         });
         flushes

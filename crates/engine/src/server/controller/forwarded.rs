@@ -240,9 +240,9 @@ impl Controller {
     }
 
     fn check_capacity(&self, more_partitions: usize) -> Result<(), AdminRefusal> {
-        let most = Limits::MAX_CLUSTER_PARTITIONS;
-        let message = if self.image.partitions.len() + more_partitions > most {
-            format!("A cluster of Partitura can have {most} partitions.")
+        let max_partitions = Limits::MAX_CLUSTER_PARTITIONS;
+        let message = if self.image.partitions.len() + more_partitions > max_partitions {
+            format!("A cluster of Partitura can have {max_partitions} partitions.")
         } else if self.image.next_topic_id >= Limits::MAX_TOPICS_EVER {
             format!("A run of Partitura can create {} topics.", Limits::MAX_TOPICS_EVER)
         } else {

@@ -43,8 +43,9 @@ impl Group {
                 .iter()
                 .filter(|member| self.vote(member) == Some(name))
                 .count();
-            let is_better =
-                best.is_none_or(|(most, other)| votes > most || votes == most && bucket(name) < bucket(other));
+            let is_better = best.is_none_or(|(max_votes, other)| {
+                votes > max_votes || votes == max_votes && bucket(name) < bucket(other)
+            });
             if is_better {
                 best = Some((votes, name));
             }

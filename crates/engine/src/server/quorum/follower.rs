@@ -110,11 +110,11 @@ impl Quorum {
     /// Returns the election backoff of the successor at `index` (`RaftUtil.binaryExponentialElectionBackoff`). It is 0
     /// for the first, and doubles from the second on, capped at `controller.quorum.election.backoff.max.ms`.
     fn successor_backoff(&self, index: u8) -> Micros {
-        let most = self.config.election_backoff_max_us;
+        let max_backoff_us = self.config.election_backoff_max_us;
         let successors = u32::from(self.voters.saturating_sub(1));
         match u32::from(index).checked_sub(1) {
             None => 0,
-            Some(step) => ((most >> successors.min(63)) << step.min(63)).clamp(1, most.max(1)),
+            Some(step) => ((max_backoff_us >> successors.min(63)) << step.min(63)).clamp(1, max_backoff_us.max(1)),
         }
     }
 

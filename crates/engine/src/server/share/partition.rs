@@ -169,7 +169,7 @@ impl SharePartition {
         now: Micros,
     ) -> Vec<AcquiredRecords> {
         let max_records = limits.max_records as usize;
-        let most = match limits.mode {
+        let max_acquired = match limits.mode {
             AcquireMode::BatchOptimized => usize::MAX,
             AcquireMode::RecordLimit => max_records,
         };
@@ -182,9 +182,9 @@ impl SharePartition {
                 self.archive_missing(passed..offsets.start);
                 passed = offsets.end;
                 let (first, end) = (offsets.start.max(self.start), offsets.end.min(limits.up_to));
-                let has_capacity = self.acquire_again(member, (first, end), now, most, &mut acquired)
+                let has_capacity = self.acquire_again(member, (first, end), now, max_acquired, &mut acquired)
                     && (end <= self.end()
-                        || self.acquire_new(member, (first.max(self.end()), end), now, most, &mut acquired));
+                        || self.acquire_new(member, (first.max(self.end()), end), now, max_acquired, &mut acquired));
                 if !has_capacity {
                     return self.ranges(&acquired);
                 }
@@ -221,13 +221,13 @@ impl SharePartition {
         }
     }
 
-    /// Acquires released records, up to `most` in total. Returns `false` if a limit was reached.
+    /// Acquires released records, up to `max_acquired` in total. Returns `false` if a limit was reached.
     fn acquire_again(
         &mut self,
         member: ShareMember,
         (first, end): (Offset, Offset),
         now: Micros,
-        most: usize,
+        max_acquired: usize,
         acquired: &mut Vec<Offset>,
     ) -> bool {
         let mut offset = first;
@@ -241,7 +241,7 @@ impl SharePartition {
                 .collect();
             let worst = available.iter().map(|offset| self.record(*offset).delivery_count).max();
             let allowed = self.allowed(available.len(), worst.unwrap_or(0));
-            let allowed = allowed.min(most - acquired.len());
+            let allowed = allowed.min(max_acquired - acquired.len());
             for offset in &available[..allowed] {
                 self.lock(*offset, member, now);
                 acquired.push(*offset);
@@ -272,7 +272,7 @@ impl SharePartition {
         member: ShareMember,
         (first, end): (Offset, Offset),
         now: Micros,
-        most: usize,
+        max_acquired: usize,
         acquired: &mut Vec<Offset>,
     ) -> bool {
         // Offsets that are no longer in the log count as archived.
@@ -292,7 +292,7 @@ impl SharePartition {
         debug_assert_eq!(self.end(), first, "new records follow those in flight");
         let taken = (end - first)
             .min(self.free_capacity())
-            .min((most - acquired.len()) as u64);
+            .min((max_acquired - acquired.len()) as u64);
         for offset in first..first + taken {
             self.records.push_back(record);
             self.lock(offset, member, now);

@@ -169,8 +169,7 @@ impl KafkaSetting {
         let is_valid = if parts.contains(&"...") {
             let number = |text: &str| text.parse::<i64>().ok();
             let bound = |index: usize| parts.get(index).and_then(|text| number(text));
-            number(value)
-                .is_some_and(|n| bound(0).is_none_or(|least| n >= least) && bound(2).is_none_or(|most| n <= most))
+            number(value).is_some_and(|n| bound(0).is_none_or(|min| n >= min) && bound(2).is_none_or(|max| n <= max))
         } else {
             let pattern = |part: &str| part.split_once(':').map(|(start, _)| start.to_owned() + ":");
             let is_one = |part: &&str| *part == value || pattern(part).is_some_and(|start| value.starts_with(&start));
@@ -193,8 +192,8 @@ pub fn check_of_group(name: &str, value: &str, broker: impl Fn(&str) -> Option<u
     setting.check(value)?;
     let bounds = name.strip_prefix("share.").and_then(|of| bounds(of, broker));
     match (bounds, value.parse::<u64>()) {
-        (Some((least, most)), Ok(number)) if !(least..=most).contains(&number) => {
-            Err(format!("{name} must be {least} to {most}, not {number}"))
+        (Some((min, max)), Ok(number)) if !(min..=max).contains(&number) => {
+            Err(format!("{name} must be {min} to {max}, not {number}"))
         }
         _ => Ok(()),
     }

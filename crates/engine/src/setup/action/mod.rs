@@ -90,10 +90,10 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
         return format!("{name} takes {}, not {}", patterns.join(" or "), shown(rest));
     }
     let value_count = || patterns.iter().map(|pattern| pattern.split(':').count());
-    let (least, most) = (value_count().min().unwrap_or(1), value_count().max().unwrap_or(1));
+    let (min, max) = (value_count().min().unwrap_or(1), value_count().max().unwrap_or(1));
     // If the forms differ in length, the message does not count the leading values that all of them share.
-    let first = if least == most { 0 } else { least - 1 };
-    let (value_count, found) = (most - first, rest.split(':').count().saturating_sub(first).max(1));
+    let first = if min == max { 0 } else { min - 1 };
+    let (value_count, found) = (max - first, rest.split(':').count().saturating_sub(first).max(1));
     format!("it takes {value_count} values with colons between, not {found}")
 }
 

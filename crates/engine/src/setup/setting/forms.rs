@@ -268,14 +268,14 @@ impl Written for KeyRule {
 }
 
 /// Parses a number of keys per subject. Returns `None` if the text is not a number, and an error if it is not between 1
-/// and `most`.
-fn count(text: &str, most: u32) -> Option<Result<u32, String>> {
+/// and `max`.
+fn count(text: &str, max: u32) -> Option<Result<u32, String>> {
     let number = decimal::parse(text.trim(), 0).ok()?;
-    let fits = u32::try_from(number).ok().filter(|n| (1..=most).contains(n));
+    let fits = u32::try_from(number).ok().filter(|n| (1..=max).contains(n));
     Some(fits.ok_or_else(|| {
         format!(
             "must make 1 to {} keys of a subject, not {number}",
-            grouped_ascii(most.into())
+            grouped_ascii(max.into())
         )
     }))
 }
@@ -316,11 +316,11 @@ impl Written for Vec<SendLimit> {
             let subject = subject.trim();
             check_key(subject)?;
             let rate = decimal::parse(rate.trim(), 0).map_err(|_| wrong())?;
-            let most = SendLimit::MAX_RATE;
-            let per_second = u32::try_from(rate).ok().filter(|n| (1..=most).contains(n));
+            let max = SendLimit::MAX_RATE;
+            let per_second = u32::try_from(rate).ok().filter(|n| (1..=max).contains(n));
             let per_second = per_second.ok_or_else(|| {
-                let most = grouped_ascii(most.into());
-                format!("must be 1 to {most} records a second, not {rate}")
+                let max = grouped_ascii(max.into());
+                format!("must be 1 to {max} records a second, not {rate}")
             })?;
             if subject.is_empty() {
                 return Err(wrong());

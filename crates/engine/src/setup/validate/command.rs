@@ -134,11 +134,11 @@ fn beyond_limit(command: &Command) -> Option<String> {
         let (name, value) = arguments.iter().find(|(name, _)| *name == limit.value)?;
         value.amount().filter(|number| !limit.range.contains(number))?;
         let unit = if name.ends_with("_us") { 1_000 } else { 1 };
-        let (least, most) = (
+        let (min, max) = (
             grouped_ascii(limit.range.start() / unit),
             grouped_ascii(limit.range.end() / unit),
         );
-        let message = limit.message.replacen("{}", &format!("{least} to {most}"), 1);
+        let message = limit.message.replacen("{}", &format!("{min} to {max}"), 1);
         Some(message.replacen("{}", &value.write(name), 1))
     })
 }
@@ -183,7 +183,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         NodeId::Worker(_) => setup.work_queue.workers,
         NodeId::ShareConsumer(_) => setup.share_consumer_count(),
         NodeId::Controller(_) => setup.controllers,
-        NodeId::Broker(_) => setup.most_brokers(),
+        NodeId::Broker(_) => setup.max_brokers(),
         NodeId::Producer(_) => setup.producer_count(),
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     };

@@ -49,15 +49,15 @@ fn subjects(workload: &Workload, keys: &[String]) -> usize {
 }
 
 fn key_limit(rule: &KeyRule, subjects: usize) -> Result<(), SetupProblem> {
-    let (keys, most) = (rule.keys_of(subjects), KeyRule::MAX_KEYS);
-    if keys <= most {
+    let (keys, max) = (rule.keys_of(subjects), KeyRule::MAX_KEYS);
+    if keys <= max {
         return Ok(());
     }
     let message = format!(
         "key makes {} keys of {} subjects, and at most {} are allowed: fewer of each, or fewer own.keys",
         grouped_ascii(keys),
         grouped_ascii(subjects as u64),
-        grouped_ascii(most)
+        grouped_ascii(max)
     );
     problem(["key", "own.keys"], message)
 }

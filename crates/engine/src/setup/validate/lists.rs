@@ -124,9 +124,9 @@ pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
         ("retry.consumers", "consumers of retries and dead letters", side, MAX_SIDE_CONSUMERS),
         ("share.groups", "share consumers", setup.share_consumer_count().into(), Limits::MAX_SHARE_CONSUMERS.into()),
     ];
-    match totals.into_iter().find(|(_, _, total, most)| total > most) {
-        Some((setting, what, total, most)) => {
-            problem([setting], format!("a run can have {most} {what} in all, not {total}"))
+    match totals.into_iter().find(|(_, _, total, max)| total > max) {
+        Some((setting, what, total, max)) => {
+            problem([setting], format!("a run can have {max} {what} in all, not {total}"))
         }
         None => Ok(()),
     }
@@ -161,9 +161,9 @@ pub fn all_groups(setup: &Setup) -> Vec<&str> {
 
 /// Checks that the number of groups, including those that the script creates, is within the limit.
 pub fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
-    let (groups, most) = (all_groups(setup).len(), Limits::MAX_GROUPS);
-    if groups > most {
-        return problem(["more.groups"], format!("a run can have {most} groups, not {groups}"));
+    let (groups, max) = (all_groups(setup).len(), Limits::MAX_GROUPS);
+    if groups > max {
+        return problem(["more.groups"], format!("a run can have {max} groups, not {groups}"));
     }
     Ok(())
 }

@@ -234,12 +234,12 @@ fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
 
 fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
-    let least = producer.min_delivery_timeout();
-    if producer.delivery_timeout() < least {
+    let min = producer.min_delivery_timeout();
+    if producer.delivery_timeout() < min {
         let message = format!(
             "delivery.timeout.ms is {}, but must be at least linger.ms + request.timeout.ms = {}",
             millis(producer.delivery_timeout_us),
-            millis(least)
+            millis(min)
         );
         return problem(["delivery.timeout.ms", "request.timeout.ms", "linger.ms"], message);
     }
@@ -251,11 +251,11 @@ fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 /// that only apply to an explicit `enable.idempotence`.
 fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
-    let most = ProducerConfig::MAX_IN_FLIGHT;
-    if producer.enable_idempotence && producer.max_in_flight > most {
+    let max = ProducerConfig::MAX_IN_FLIGHT;
+    if producer.enable_idempotence && producer.max_in_flight > max {
         let message = format!(
-            "max.in.flight.requests.per.connection is {}, and Kafka refuses more than {most} while enable.idempotence \
-             is true, which it is by default: take {most} or fewer, or set enable.idempotence to false",
+            "max.in.flight.requests.per.connection is {}, and Kafka refuses more than {max} while enable.idempotence \
+             is true, which it is by default: take {max} or fewer, or set enable.idempotence to false",
             producer.max_in_flight
         );
         return problem(["max.in.flight.requests.per.connection", "enable.idempotence"], message);
@@ -386,9 +386,9 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     if !has_producers {
         without_producers(setup, topic)?;
     }
-    let most = grouped_ascii(KeySampler::MAX_KEYS as u64);
+    let max = grouped_ascii(KeySampler::MAX_KEYS as u64);
     if workload.keys.len() > KeySampler::MAX_KEYS {
-        return problem(["own.keys"], format!("own.keys must be at most {most} keys"));
+        return problem(["own.keys"], format!("own.keys must be at most {max} keys"));
     }
     let rates = workload.rate.bursts.iter().map(|burst| burst.per_second);
     let highest = rates.chain([workload.rate.per_second]).max().unwrap_or(0);
@@ -410,9 +410,9 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     }
     let too_large = |event: &&crate::apps::workload::ListedEvent| event.value.len() > Limits::MAX_VALUE_BYTES as usize;
     if let Some(event) = workload.listed.iter().find(too_large) {
-        let most = grouped_ascii(Limits::MAX_VALUE_BYTES.into());
+        let max = grouped_ascii(Limits::MAX_VALUE_BYTES.into());
         let message = format!(
-            "an event about {} is longer than {most} bytes",
+            "an event about {} is longer than {max} bytes",
             decimal::shorten(&event.key)
         );
         return problem(["value.bytes"], message);

@@ -174,30 +174,30 @@ fn rare_heartbeats(setup: &Setup) -> Option<String> {
 /// The range of a setting that brokers allow by default (`GroupCoordinatorConfig`, `ShareGroupConfig`).
 struct Range {
     setting: &'static str,
-    least: (u64, &'static str),
-    most: (u64, &'static str),
+    min: (u64, &'static str),
+    max: (u64, &'static str),
 }
 
 const RANGES: [Range; 4] = [
     Range {
         setting: "group.consumer.session.timeout.ms",
-        least: (45_000, "group.consumer.min.session.timeout.ms"),
-        most: (60_000, "group.consumer.max.session.timeout.ms"),
+        min: (45_000, "group.consumer.min.session.timeout.ms"),
+        max: (60_000, "group.consumer.max.session.timeout.ms"),
     },
     Range {
         setting: "group.consumer.heartbeat.interval.ms",
-        least: (5_000, "group.consumer.min.heartbeat.interval.ms"),
-        most: (15_000, "group.consumer.max.heartbeat.interval.ms"),
+        min: (5_000, "group.consumer.min.heartbeat.interval.ms"),
+        max: (15_000, "group.consumer.max.heartbeat.interval.ms"),
     },
     Range {
         setting: "group.share.record.lock.duration.ms",
-        least: (15_000, "group.share.min.record.lock.duration.ms"),
-        most: (60_000, "group.share.max.record.lock.duration.ms"),
+        min: (15_000, "group.share.min.record.lock.duration.ms"),
+        max: (60_000, "group.share.max.record.lock.duration.ms"),
     },
     Range {
         setting: "group.share.delivery.count.limit",
-        least: (2, "group.share.min.delivery.count.limit"),
-        most: (10, "group.share.max.delivery.count.limit"),
+        min: (2, "group.share.min.delivery.count.limit"),
+        max: (10, "group.share.max.delivery.count.limit"),
     },
 ];
 
@@ -205,10 +205,10 @@ impl Range {
     fn note(&self, setup: &Setup) -> Option<String> {
         let value = Setting::find(self.setting)?.read(setup);
         let thousandths = decimal::parse(&value, 3).ok()?;
-        let bound = if thousandths < self.least.0 * 1_000 {
-            self.least.1
-        } else if thousandths > self.most.0 * 1_000 {
-            self.most.1
+        let bound = if thousandths < self.min.0 * 1_000 {
+            self.min.1
+        } else if thousandths > self.max.0 * 1_000 {
+            self.max.1
         } else {
             return None;
         };

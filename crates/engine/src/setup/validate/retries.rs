@@ -6,9 +6,9 @@ use crate::setup::Setup;
 
 pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
-    let (waits, most) = (application.delays.count(), ApplicationConfig::MAX_TIERS);
-    if application.policy == FailurePolicy::RetryTopics && waits > most {
-        let message = format!("retry.delays.ms has {waits} waits, but there can be at most {most} retry topics");
+    let (waits, max) = (application.delays.count(), ApplicationConfig::MAX_TIERS);
+    if application.policy == FailurePolicy::RetryTopics && waits > max {
+        let message = format!("retry.delays.ms has {waits} waits, but there can be at most {max} retry topics");
         return problem(["retry.delays.ms", "failure.policy"], message);
     }
     let retry_records = &application.copies;
@@ -29,12 +29,12 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         return problem([name, "failure.policy"], message);
     }
     let producer = setup.retry_producer(group);
-    let least = producer.min_delivery_timeout();
-    if has_producer && producer.delivery_timeout() < least {
+    let min = producer.min_delivery_timeout();
+    if has_producer && producer.delivery_timeout() < min {
         let message = format!(
             "retry.producer has delivery.timeout.ms = {}, but it must be at least linger.ms + request.timeout.ms = {}",
             millis(producer.delivery_timeout_us),
-            millis(least)
+            millis(min)
         );
         return problem(["retry.producer"], message);
     }

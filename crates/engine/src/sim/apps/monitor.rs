@@ -140,14 +140,14 @@ impl Focus<'_> {
             .and_then(|id| image.topics.get(&id)?.min_insync_replicas)
             .or_else(|| image.configs.min_insync_replicas());
         let counted = self.topic_partitions().filter(|(_, state)| {
-            let (in_sync, least) = (state.isr.len(), state.replicas.len().min(own.unwrap_or(default).into()));
+            let (in_sync, min_isr) = (state.isr.len(), state.replicas.len().min(own.unwrap_or(default).into()));
             match metric {
                 Metric::Offline => state.leader.is_none(),
                 _ if state.leader.is_none() => false,
                 // Replicas that a reassignment is still adding do not make a partition under-replicated.
                 Metric::UnderReplicated => in_sync + state.adding.len() < state.replicas.len(),
-                Metric::AtMinIsr => in_sync == least,
-                _ => in_sync < least,
+                Metric::AtMinIsr => in_sync == min_isr,
+                _ => in_sync < min_isr,
             }
         });
         counted.count() as u64

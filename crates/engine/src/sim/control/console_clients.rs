@@ -26,9 +26,9 @@ pub(super) fn set_time(fields: &Fields, name: &str, time_us: &mut u64, min_ms: u
     }
 }
 
-fn set_count(fields: &Fields, name: &str, count: &mut u32, least: u64) {
+fn set_count(fields: &Fields, name: &str, count: &mut u32, min: u64) {
     if let Some(number) = fields.number(name) {
-        *count = number.clamp(least, i32::MAX as u64) as u32;
+        *count = number.clamp(min, i32::MAX as u64) as u32;
     }
 }
 
@@ -208,7 +208,7 @@ impl World {
         });
         let shown = assigned.is_none().then(|| self.group_to_show(&config)).flatten();
         let printing = Some(Printing {
-            most: fields.number("max.messages").unwrap_or(u64::MAX),
+            max_messages: fields.number("max.messages").unwrap_or(u64::MAX),
             assigned,
             is_counted: shown.is_some(),
         });

@@ -96,16 +96,16 @@ impl Focus<'_> {
         }
     }
 
-    /// Lists up to `most` records of a ledger column, in the order in which they entered it. Duplicates and lost
+    /// Lists up to `max` records of a ledger column, in the order in which they entered it. Duplicates and lost
     /// records are in the order of sending. Only the first [`Ledger::LINES`](crate::trace::Ledger::LINES) records of
     /// the run can be listed.
     #[must_use]
-    pub fn ledger_lines(&self, column: LedgerColumn, most: usize) -> Vec<LedgerLine> {
+    pub fn ledger_lines(&self, column: LedgerColumn, max: usize) -> Vec<LedgerLine> {
         let audit = self.audited();
         let ledger = &self.writes().ledger;
         let listed: Vec<(RecordId, EventId)> = match column {
             LedgerColumn::Sent => {
-                let sent = ledger.lines().take(most);
+                let sent = ledger.lines().take(max);
                 sent.map(|line| ((line.partition, line.producer, line.ordinal), line.event))
                     .collect()
             }
@@ -114,7 +114,7 @@ impl Focus<'_> {
                     let ids = told.ordinals.clone().map(|n| (told.partition, told.producer, n));
                     ids.map(|id| (id, told.event))
                 });
-                told.take(most).collect()
+                told.take(max).collect()
             }
             LedgerColumn::StoredTwice => {
                 let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
@@ -124,14 +124,14 @@ impl Focus<'_> {
                         .flat_map(|f| f.twice.iter());
                     twice.flatten().map(move |n| (partition, producer, n))
                 });
-                self.in_order_of_sending(ids, most, |id| self.told_of(LedgerColumn::Retried, id))
+                self.in_order_of_sending(ids, max, |id| self.told_of(LedgerColumn::Retried, id))
             }
             LedgerColumn::Lost => {
                 let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
                     let lost = self.lost(&audit, producer, partition).into_iter().flatten();
                     lost.map(move |n| (partition, producer, n))
                 });
-                self.in_order_of_sending(ids, most, |id| self.lost_by(id))
+                self.in_order_of_sending(ids, max, |id| self.lost_by(id))
             }
         };
         let offsets = self.offsets_of(&listed);
@@ -222,7 +222,7 @@ impl Focus<'_> {
     fn in_order_of_sending(
         &self,
         ids: impl Iterator<Item = RecordId>,
-        most: usize,
+        max: usize,
         why: impl Fn(RecordId) -> Option<EventId>,
     ) -> Vec<(RecordId, EventId)> {
         let ledger = &self.writes().ledger;
@@ -230,7 +230,7 @@ impl Focus<'_> {
         let by_sending: BinaryHeap<(EventId, RecordId)> = ids
             .filter_map(|id| Some((ledger.line(id.1, id.0, id.2)?.event, id)))
             .collect();
-        let first = by_sending.into_sorted_vec().into_iter().take(most);
+        let first = by_sending.into_sorted_vec().into_iter().take(max);
         first.map(|(_, id)| (id, why(id).unwrap_or(0))).collect()
     }
 

@@ -404,8 +404,8 @@ impl Ownership {
     }
 }
 
-fn keep<T>(kept: &mut VecDeque<T>, new: T, most: usize) {
-    if kept.len() == most {
+fn keep<T>(kept: &mut VecDeque<T>, new: T, capacity: usize) {
+    if kept.len() == capacity {
         kept.pop_front();
     }
     kept.push_back(new);

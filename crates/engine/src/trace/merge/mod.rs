@@ -22,7 +22,7 @@ pub struct MergeMetrics {
     /// Records that the merge step holds now.
     pub held: u64,
     /// Highest number of records held at the same time.
-    pub most_held: u64,
+    pub max_held: u64,
     /// Records that the merge step released, in order or not.
     pub released: u64,
     /// The longest time for which a released record was held.
@@ -164,7 +164,7 @@ impl Merge {
         } else {
             line.above.insert(sequence, Some(now));
             self.metrics.held += 1;
-            self.metrics.most_held = self.metrics.most_held.max(self.metrics.held);
+            self.metrics.max_held = self.metrics.max_held.max(self.metrics.held);
             self.deadlines.push_back((now + self.timeout_us, subject, sequence));
             if self.metrics.held > MAX_HELD {
                 self.give_up_before_the_first(subject, now);

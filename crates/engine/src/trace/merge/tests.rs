@@ -32,7 +32,7 @@ fn a_record_is_held_until_all_earlier_ones_have_arrived() {
     assert_eq!(harness.comes(3, 20).held, 1);
     assert_eq!(harness.comes(4, 30).held, 2);
     let after = harness.comes(2, 50);
-    assert_eq!((after.held, after.most_held, after.released), (0, 2, 4));
+    assert_eq!((after.held, after.max_held, after.released), (0, 2, 4));
     assert_eq!((after.longest_delay_us, after.delay_sum_us), (30, 50));
     assert_eq!((after.out_of_order, after.given_up), (0, 0));
 }

@@ -172,11 +172,11 @@ impl LinkReader {
         if fragment.len() <= Link::MAX_CHARS {
             return fragment;
         }
-        let most = Link::MAX_CHARS;
+        let max = Link::MAX_CHARS;
         self.tell(LinkProblem::whole(format!(
-            "the link is too long: only {most} characters are read"
+            "the link is too long: only {max} characters are read"
         )));
-        let start = &fragment[..fragment.floor_char_boundary(most)];
+        let start = &fragment[..fragment.floor_char_boundary(max)];
         start.rsplit_once(';').map_or("", |(whole_parts, _)| whole_parts)
     }
 
@@ -391,11 +391,11 @@ impl LinkReader {
         });
         let mut actions = versus::together(&common, &more);
         if actions.len() > Plan::MAX_ACTIONS {
-            let most = Plan::MAX_ACTIONS;
+            let max = Plan::MAX_ACTIONS;
             self.tell(LinkProblem::whole(format!(
-                "on the right, only the first {most} actions are done"
+                "on the right, only the first {max} actions are done"
             )));
-            actions.truncate(most);
+            actions.truncate(max);
         }
         if let Some(versus) = &mut self.link.versus {
             versus.actions = actions;

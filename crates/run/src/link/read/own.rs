@@ -52,17 +52,19 @@ impl LinkReader {
         }
         let task = self.link.origin.as_ref().and_then(|origin| origin.task.clone());
         let mut task = task.unwrap_or_default();
-        let (field, most) = match name {
+        let (field, max_chars) = match name {
             "title" => (&mut task.title, Task::MAX_TITLE),
             _ => (&mut task.text, Task::MAX_TEXT),
         };
-        *field = value.chars().take(most).collect();
+        *field = value.chars().take(max_chars).collect();
         let is_cut = field.len() < value.len();
         self.change(self.link.lesson());
         self.seen.clear();
         self.link.hand_out(task)?;
         if is_cut {
-            return Err(format!("a {name} has at most {most} characters; the rest is left out"));
+            return Err(format!(
+                "a {name} has at most {max_chars} characters; the rest is left out"
+            ));
         }
         Ok(())
     }

@@ -67,8 +67,8 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     }
 
     fn span_us(&self, now: Micros) -> Micros {
-        let least = if self.records < 4.0 { Self::MIN_SPAN_US } else { 1 };
-        now.saturating_sub(self.since_us).max(least)
+        let min_us = if self.records < 4.0 { Self::MIN_SPAN_US } else { 1 };
+        now.saturating_sub(self.since_us).max(min_us)
     }
 
     /// Returns the rate in records per second of virtual time.

@@ -106,11 +106,11 @@ impl Backlog {
             return;
         };
         // Hysteresis: a trend ends at half the threshold at which it begins.
-        let (least, recent_end) = match self.trend {
+        let (min_records, recent_end) = match self.trend {
             None => (MIN_RECORDS, last_end),
             Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
         };
-        if records < least || self.position >= recent_end {
+        if records < min_records || self.position >= recent_end {
             (self.kept_up_us, self.is_starting, self.trend) = (now_us, false, None);
             return;
         }

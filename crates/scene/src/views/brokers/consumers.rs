@@ -31,8 +31,8 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
         rows.map(|row| row.index).min()
     };
     let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().filter(|_| grid.parts.consumers).collect();
-    let most = ((height / MIN_PITCH) as usize).max(2);
-    let has_rest = all.len() > most;
+    let max_cards = ((height / MIN_PITCH) as usize).max(2);
+    let has_rest = all.len() > max_cards;
     if has_rest {
         let has_symptom = |consumer: &ConsumerView| cluster.symptoms.of_consumer(consumer.node.number()).is_some();
         sort_by_cached_key(&mut all, |consumer| {
@@ -42,7 +42,7 @@ pub(super) fn layout_cards<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
                 first_row(consumer).is_some(),
             ))
         });
-        all.truncate(most - 1);
+        all.truncate(max_cards - 1);
         sort_by_cached_key(&mut all, |consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
     let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();

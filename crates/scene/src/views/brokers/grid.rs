@@ -101,7 +101,7 @@ impl Grid {
             true => (18.0, 30.0, 12.0, if brokers > 5 { 6.0 } else { 14.0 }),
             false => (4.0, 22.0, 2.0, 4.0),
         };
-        let share = |share: f64, least: f64| (width * share).clamp(least, 190.0).floor();
+        let share = |share: f64, min: f64| (width * share).clamp(min, 190.0).floor();
         let producers = match (parts.buffer, is_wide && !parts.consumers) {
             (true, true) => share(0.14, 44.0),
             (true, false) => share(0.1, 44.0),

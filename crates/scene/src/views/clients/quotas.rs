@@ -268,11 +268,11 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     let taken = || rates.iter().filter(|(_, to, _)| *to == node);
     let total: u64 = taken().map(|(.., rate)| rate).sum();
     let written = rates.iter().filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
-    let most = capacity
+    let max = capacity
         .unwrap_or_else(|| written.map(|(.., rate)| rate).sum())
         .max(total)
         .max(1);
-    let percent = capacity.map(|_| 100 * total / most);
+    let percent = capacity.map(|_| 100 * total / max);
     let is_full = percent.is_some_and(|percent| percent >= FULL_PERCENT);
     card(sheet, node, rect, is_full.then_some(Ink::Warn));
     signed_name(sheet, Point::new(x, rect.y + line), rect.w, node);
@@ -280,7 +280,7 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     sheet.front.push(Ink::Cell.fill().rect(tank, 4.0));
     let mut level = tank.bottom();
     for (from, _, rate) in taken().rev().filter(|(.., rate)| *rate > 0) {
-        let high = tank.h * *rate as f64 / most as f64;
+        let high = tank.h * *rate as f64 / max as f64;
         level -= high;
         let paint = topic_ink(sheet, *from).fill().edged(Ink::Panel, 1.5);
         sheet

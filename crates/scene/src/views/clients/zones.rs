@@ -132,7 +132,7 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
     let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
-    let most = rates.fold(highest_load(world).max(1), u64::max) as f64;
+    let max_rate = rates.fold(highest_load(world).max(1), u64::max) as f64;
     let box_of = |node| boxes.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
     let mut crossing = [0; 3];
     for (from, to, transfers) in activity.transfers() {
@@ -150,7 +150,7 @@ fn draw_bands(sheet: &mut Sheet, boxes: &[(NodeId, Rect)], widest: f64) -> [u64;
             continue;
         };
         let ink = if source == target { Ink::Ok } else { Ink::Warn };
-        let width = (widest * rate as f64 / most).clamp(2.5, 2.0 * widest);
+        let width = (widest * rate as f64 / max_rate).clamp(2.5, 2.0 * widest);
         band(sheet, &[course(start, end)], width, ink, transfers);
     }
     // A consumer keeps fetching even while no records arrive.
@@ -311,7 +311,7 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     let total: u64 = crossing.iter().sum();
     // A record crosses zones at most once to reach its leader, once per follower, and once per group.
     let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
-    let most = (highest_load(world) * crossings).max(total).max(1);
+    let max_rate = (highest_load(world) * crossings).max(total).max(1);
     let high = bar_height(sheet);
     let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
     let heading = format!("Between zones: {}", per_second(total));
@@ -319,7 +319,7 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     sheet.front.push(Ink::Cell.fill().rect(track, 4.0));
     let mut x = track.x;
     for (kind, rate) in KINDS.into_iter().zip(crossing).filter(|(_, rate)| *rate > 0) {
-        let part = Rect::new(x, track.y, track.w * rate as f64 / most as f64, track.h);
+        let part = Rect::new(x, track.y, track.w * rate as f64 / max_rate as f64, track.h);
         sheet
             .front
             .push(Ink::Warn.fill().edged(Ink::Paper, 2.0).rect(part, 4.0));

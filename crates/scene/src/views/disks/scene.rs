@@ -194,8 +194,8 @@ fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
     let columns = brokers.len().div_ceil(rows);
     let has_racks = brokers.iter().any(|broker| broker.rack.is_some());
     let (around, below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
-    let least = if rows > 1 { 190.0 } else { 100.0 };
-    let (width, height) = (area.w / columns as f64, (area.h / rows as f64).max(least));
+    let min_height = if rows > 1 { 190.0 } else { 100.0 };
+    let (width, height) = (area.w / columns as f64, (area.h / rows as f64).max(min_height));
     let gap = (width * 0.025).clamp(2.0, 10.0) + around;
     let frame = |index: usize| {
         let (x, y) = (

@@ -128,21 +128,21 @@ impl Columns {
 
 /// Returns the y centres of rows with the given minimum heights, spread evenly between `top` and `bottom`. If they do
 /// not fit, all rows shrink.
-pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
+pub(super) fn spread(min_heights: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
     let space = bottom - top;
     let (mut low, mut high) = (0.0, max_pitch);
     for _ in 0..24 {
         let pitch = (low + high) / 2.0;
-        let needed: f64 = least.iter().map(|least| least.max(pitch)).sum();
+        let needed: f64 = min_heights.iter().map(|min_heights| min_heights.max(pitch)).sum();
         *(if needed > space { &mut high } else { &mut low }) = pitch;
     }
-    let needed: f64 = least.iter().map(|least| least.max(low)).sum();
+    let needed: f64 = min_heights.iter().map(|min_heights| min_heights.max(low)).sum();
     let scale = (space / needed).min(1.0);
     let mut y = top + (space - needed * scale) / 2.0;
-    let centre = |least: &f64| {
-        let height = least.max(low) * scale;
+    let centre = |min_heights: &f64| {
+        let height = min_heights.max(low) * scale;
         y += height;
         y - height / 2.0
     };
-    least.iter().map(centre).collect()
+    min_heights.iter().map(centre).collect()
 }

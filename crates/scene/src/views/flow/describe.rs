@@ -110,9 +110,9 @@ fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
 }
 
 pub(super) fn lane_text(lane: &FlowLane, per_s: f64) -> String {
-    let most = if lane.partition.is_none() { "at most " } else { "" };
+    let qualifier = if lane.partition.is_none() { "at most " } else { "" };
     let mut text = format!(
-        "{}: {} come, {most}{} waiting",
+        "{}: {} come, {qualifier}{} waiting",
         lane_name(lane),
         rate_text(per_s),
         grouped(lane.waiting)

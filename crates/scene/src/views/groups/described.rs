@@ -147,12 +147,12 @@ impl Printed {
         let wide = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let cells = cells.map(|cell| cell.chars().count());
-            let least = match self.columns[column] {
+            let min_width = match self.columns[column] {
                 "PARTITION" => 10,
                 "CURRENT-OFFSET" | "LOG-END-OFFSET" | "LAG" | "#PARTITIONS" => 15,
                 name => name.len(),
             };
-            cells.max().unwrap_or(0).max(least)
+            cells.max().unwrap_or(0).max(min_width)
         };
         let mut text = String::new();
         if let Some(warning) = &self.warning {

@@ -36,11 +36,11 @@ impl Layout {
         } else {
             sheet.font
         } + 16.0;
-        let least = top + f64::from(MIN_PARTITIONS) * BAND.0 + 4.0;
-        sheet.grow_to(least);
-        let space = sheet.size.1.max(least) - top - 4.0;
-        let most = ((space / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
-        let tasks = topology.task_count().clamp(1, most);
+        let min_height = top + f64::from(MIN_PARTITIONS) * BAND.0 + 4.0;
+        sheet.grow_to(min_height);
+        let space = sheet.size.1.max(min_height) - top - 4.0;
+        let max_lanes = ((space / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
+        let tasks = topology.task_count().clamp(1, max_lanes);
         let height = space.min(f64::from(tasks.max(2)) * BAND.1);
         let body = Rect::new(5.0, top + (space - height) / 2.0, sheet.size.0 - 10.0, height);
 
@@ -69,7 +69,7 @@ impl Layout {
                 TopicRole::Input => input,
                 TopicRole::Table => table,
             };
-            (role, column, partitions(topic).min(most))
+            (role, column, partitions(topic).min(max_lanes))
         });
         Self {
             body,

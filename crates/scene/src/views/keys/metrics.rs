@@ -95,10 +95,10 @@ pub fn metrics(
         .map(|share| share.tally.weight)
         .sum::<u128>()
         .max(1);
-    let most = partitions_of.clone().map(|share| share.tally.weight).max().unwrap_or(0);
+    let max_weight = partitions_of.clone().map(|share| share.tally.weight).max().unwrap_or(0);
     // The longest bar is that of the busiest partition, or of twice a fair share if that is more.
     let count = u128::from(partitions.max(1));
-    let full = most.max(2 * total / count).max(1);
+    let full = max_weight.max(2 * total / count).max(1);
     let mut rows: Vec<PartitionLoad> = partitions_of.map(|share| row(share, total, count, full)).collect();
     let top = keys.top(PLACED);
     for (rank, at) in top.iter().enumerate() {

@@ -93,14 +93,14 @@ pub struct Glyph {
     pub hex: Vec<String>,
 }
 
-/// Returns the first `most` characters of a key, each with its bytes.
-pub fn glyphs(key: &str, most: usize) -> Vec<Glyph> {
-    key.chars().take(most).map(glyph).collect()
+/// Returns the first `max_glyphs` characters of a key, each with its bytes.
+pub fn glyphs(key: &str, max_glyphs: usize) -> Vec<Glyph> {
+    key.chars().take(max_glyphs).map(glyph).collect()
 }
 
-/// Returns a glyph for each of the first `most` bytes of a binary key. Bytes other than visible ASCII are shown as a
-/// dot.
-pub fn byte_glyphs(key: &[u8], most: usize) -> Vec<Glyph> {
+/// Returns a glyph for each of the first `max_glyphs` bytes of a binary key. Bytes other than visible ASCII are shown
+/// as a dot.
+pub fn byte_glyphs(key: &[u8], max_glyphs: usize) -> Vec<Glyph> {
     let glyph = |byte: &u8| Glyph {
         shown: if byte.is_ascii_graphic() {
             char::from(*byte)
@@ -110,7 +110,7 @@ pub fn byte_glyphs(key: &[u8], most: usize) -> Vec<Glyph> {
         .to_string(),
         hex: vec![hex(*byte)],
     };
-    key.iter().take(most).map(glyph).collect()
+    key.iter().take(max_glyphs).map(glyph).collect()
 }
 
 fn glyph(c: char) -> Glyph {

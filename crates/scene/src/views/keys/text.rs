@@ -32,13 +32,13 @@ pub fn hottest(key: &str, hottest: Hottest, partitions: u32) -> String {
             "“{key}” alone is {share} of the load. Its partition stays the hottest, however many partitions there are. \
              Only splitting the key helps."
         ),
-        Some(most) => {
+        Some(max_partitions) => {
             let mut text = format!(
                 "“{key}” alone is {share} of the load. Up to {}, adding more helps. Beyond that, the partition of this \
                  key stays the hottest.",
-                counted(most, "partition")
+                counted(max_partitions, "partition")
             );
-            if u64::from(partitions) > most {
+            if u64::from(partitions) > max_partitions {
                 text.push_str(" This topic has more.");
             }
             text

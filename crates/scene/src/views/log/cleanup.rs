@@ -144,8 +144,8 @@ impl<'a> Cleanup<'a> {
             }
             (_, Some(round)) if cleanable.is_due => format!("{dirty} dirty: the cleaner starts in {round}."),
             (_, Some(_)) if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
-                let least = percent_rounded(log.config().min_dirty_ratio.0.into());
-                format!("{dirty} dirty: the cleaner waits for more than {least}.")
+                let min_ratio = percent_rounded(log.config().min_dirty_ratio.0.into());
+                format!("{dirty} dirty: the cleaner waits for more than {min_ratio}.")
             }
             _ => String::new(),
         }

@@ -96,9 +96,9 @@ impl LogStrip {
     /// local ones.
     pub(crate) fn from_log(log: &Log, describe: Describe) -> Self {
         let offsets = |index: usize| log.segments()[index].base..log.segment_end(index);
-        let columns = |offsets: Range<Offset>, _, most| {
+        let columns = |offsets: Range<Offset>, _, max_columns| {
             let entries = &mut log.entries_between(searched_from(&offsets), offsets.end);
-            last_columns(entries, offsets, log.start(), most, describe)
+            last_columns(entries, offsets, log.start(), max_columns, describe)
         };
         Self::new(log.segments().len(), log.start(), &offsets, &columns)
     }
@@ -106,10 +106,10 @@ impl LogStrip {
     /// Builds the strip of a partition's segments in the remote store.
     pub(crate) fn from_store(stored: &[Rc<RemoteSegment>], describe: Describe) -> Self {
         let offsets = |index: usize| stored[index].segment.base..stored[index].end;
-        let columns = |offsets: Range<Offset>, index: usize, most| {
+        let columns = |offsets: Range<Offset>, index: usize, max_columns| {
             let from = searched_from(&offsets);
             let entries = &mut stored[index].entries.iter().filter(|entry| entry.end_offset() > from);
-            last_columns(entries, offsets, 0, most, describe)
+            last_columns(entries, offsets, 0, max_columns, describe)
         };
         match stored.len() {
             0 => Self::default(),
@@ -235,12 +235,13 @@ fn searched_from(offsets: &Range<Offset>) -> Offset {
     offsets.start.max(offsets.end.saturating_sub(SEARCHED))
 }
 
-/// Returns the last columns of a segment, at most `most`. If some offsets do not fit, the first column stands for them.
+/// Returns the last columns of a segment, at most `max_columns`. If some offsets do not fit, the first column stands
+/// for them.
 fn last_columns(
     entries: &mut dyn Iterator<Item = &LogEntry>,
     offsets: Range<Offset>,
     start: Offset,
-    most: usize,
+    max_columns: usize,
     describe: Describe,
 ) -> Vec<StripColumn> {
     let (base, from, end) = (offsets.start, searched_from(&offsets), offsets.end);
@@ -264,8 +265,8 @@ fn last_columns(
         }
     }
     add_gap(&mut columns, next..end);
-    if from > base || columns.len() > most {
-        columns.drain(..columns.len().saturating_sub(most - 1));
+    if from > base || columns.len() > max_columns {
+        columns.drain(..columns.len().saturating_sub(max_columns - 1));
         columns.insert(0, column(base..columns[0].offsets.start, ColumnContent::More));
     }
     columns

@@ -122,13 +122,13 @@ impl<'r> Model<'r> {
     }
 }
 
-/// Picks at most `most` lines to show: the newest with a missing row or event, then every `stride`-th line from the
-/// newest.
-fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
+/// Picks at most `max_lines` lines to show: the newest with a missing row or event, then every `stride`-th line from
+/// the newest.
+fn chosen(all: Vec<Line>, max_lines: usize, stride: usize) -> Vec<Line> {
     let holes = (0..all.len()).rev().filter(|index| all[*index].has_hole());
-    let mut indexes: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();
+    let mut indexes: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(max_lines / 2)).collect();
     for index in (0..all.len()).rev().step_by(stride) {
-        if indexes.len() < most && !indexes.contains(&index) {
+        if indexes.len() < max_lines && !indexes.contains(&index) {
             indexes.push(index);
         }
     }

@@ -87,11 +87,11 @@ fn stack(
     let each = u64::from(topic.rate().div_ceil(4)).next_power_of_two();
     let counts = kinds.each_ref().map(|kind| kind.count.div_ceil(each));
     let stack = Stack::with_side(bounds, layout.tile * 1.2);
-    let most = stack
+    let max_tiles = stack
         .capacity()
         .min((MAX_TILES / (layout.rows.len() + layout.resources.len())) as u64);
-    let upper = counts[1].min(most - counts[0].min(most / 4));
-    let (shown, mut slot) = ([counts[0].min(most - upper), upper], 0);
+    let upper = counts[1].min(max_tiles - counts[0].min(max_tiles / 4));
+    let (shown, mut slot) = ([counts[0].min(max_tiles - upper), upper], 0);
     for (kind, records) in kinds.iter().enumerate() {
         for number in counts[kind] - shown[kind]..counts[kind] {
             let id = tile_id((subject, number as u32), instance + kind as u16);

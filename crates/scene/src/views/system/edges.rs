@@ -57,9 +57,9 @@ pub(super) fn draw<'w>(
                 .into_iter()
                 .zip([from, to])
                 .filter_map(|(row, card)| ports[card].row(row?));
-            let most = row.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
+            let max_width = row.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
             if per_s > 0.0 {
-                (per_s * per_rate).min(most).max(2.0)
+                (per_s * per_rate).min(max_width).max(2.0)
             } else {
                 0.0
             }

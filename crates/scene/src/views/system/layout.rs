@@ -175,8 +175,8 @@ impl Request {
         let width = columns.iter().flatten().map(|width| width + GAP).sum::<f64>() - GAP;
         let edge = if has_regions { 16.0 } else { 0.0 };
         let unit = ((self.available.0 - 2.0 * margin) / width).clamp(UNIT.0, UNIT.1);
-        let most = STRETCH.1.min(0.16 * unit).max(1.4);
-        let stretch = ((self.available.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, most);
+        let max = STRETCH.1.min(0.16 * unit).max(1.4);
+        let stretch = ((self.available.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, max);
         let size = (
             self.available.0.max((unit * width + 2.0 * margin).round()),
             self.available.1.max((stretch * height + 2.0 * margin + edge).round()),
@@ -196,12 +196,12 @@ impl Request {
                 for (node, column, y, height) in &band.nodes {
                     let (x, width) = (x_of(*column).round(), (unit * columns[*column]).round());
                     // A node without rows has nothing to fill more height with.
-                    let most = if self.nodes[*node].rows.is_some() {
+                    let max = if self.nodes[*node].rows.is_some() {
                         f64::MAX
                     } else {
                         (1.35 * width + 20.0).min(200.0)
                     };
-                    let (middle, height) = (top + stretch * (y + height / 2.0), (stretch * height).min(most).round());
+                    let (middle, height) = (top + stretch * (y + height / 2.0), (stretch * height).min(max).round());
                     layout.nodes[*node] = Rect::new(x, (middle - height / 2.0).round(), width, height);
                 }
                 for (edge, y) in &band.passes {

@@ -100,8 +100,8 @@ fn record_and_gate(card: &mut Card, bounds: Rect) {
         f64::from(setup.workload.value_bytes),
         f64::from(setup.producer.max_request_size),
     );
-    let most = bounds.h.min(bounds.w - 12.0);
-    let opening = most * (limit / bytes.max(20.0 * limit)).sqrt();
+    let max_side = bounds.h.min(bounds.w - 12.0);
+    let opening = max_side * (limit / bytes.max(20.0 * limit)).sqrt();
     let side = (opening * (bytes / limit).sqrt()).max(4.0);
     let x = bounds.right() - 3.0;
     let mut wall = PathData::lines(&[(x, bounds.y), (x, y - opening / 2.0 - 3.0)]);

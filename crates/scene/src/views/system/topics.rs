@@ -261,21 +261,28 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
     }
 }
 
-/// Keeps the `most` worst lanes. The last one represents all remaining lanes, and shows the backlog of the worst of
-/// them.
-fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
+/// Keeps the `max_lanes` worst lanes. The last one represents all remaining lanes, and shows the backlog of the worst
+/// of them.
+fn keep_the_worst(lanes: &mut Vec<Lane>, max_lanes: usize) {
     // Small backlogs come and go all the time, and must not reorder the lanes.
     let size = |lane: &Lane| lane.waiting.max(31).ilog2();
     sort_by_key(lanes, |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(size(lane)))
     });
-    let others = lanes.len() + 1 - most;
-    sort_by_key(&mut lanes[most - 1..], |lane| {
+    let others = lanes.len() + 1 - max_lanes;
+    sort_by_key(&mut lanes[max_lanes - 1..], |lane| {
         (lane.symptom.is_none(), lane.symptom, std::cmp::Reverse(lane.waiting))
     });
-    lanes.truncate(most);
+    lanes.truncate(max_lanes);
     if let Some(last) = lanes.last_mut() {
-        (last.of, last.label) = (RowOf::Rest, if most > 1 { format!("+{others}") } else { String::new() });
+        (last.of, last.label) = (
+            RowOf::Rest,
+            if max_lanes > 1 {
+                format!("+{others}")
+            } else {
+                String::new()
+            },
+        );
     }
 }
 

@@ -150,8 +150,8 @@ impl Row {
             let counts = store.into_iter().flat_map(|store| &store.counts);
             let counts = counts.filter(|((of, _), _)| *of == start);
             let count = counts.map(|(_, count)| u64::from(*count)).sum();
-            let within = |all: &[Arrival], most| {
-                last_of_each(all.iter().filter(|one| windows.start_of(one.timestamp) == start), most)
+            let within = |all: &[Arrival], max| {
+                last_of_each(all.iter().filter(|one| windows.start_of(one.timestamp) == start), max)
             };
             Window {
                 start,
@@ -175,15 +175,10 @@ impl Row {
     }
 }
 
-/// Returns the last `most` distinct records, the oldest first. A reprocessed record appears once.
-fn last_of_each<'a>(all: impl DoubleEndedIterator<Item = &'a Arrival>, most: usize) -> Vec<Arrival> {
+/// Returns the last `max` distinct records, the oldest first. A reprocessed record appears once.
+fn last_of_each<'a>(all: impl DoubleEndedIterator<Item = &'a Arrival>, max: usize) -> Vec<Arrival> {
     let mut seen = BTreeSet::new();
-    let mut last: Vec<Arrival> = all
-        .rev()
-        .filter(|one| seen.insert(one.id))
-        .take(most)
-        .copied()
-        .collect();
+    let mut last: Vec<Arrival> = all.rev().filter(|one| seen.insert(one.id)).take(max).copied().collect();
     last.reverse();
     last
 }

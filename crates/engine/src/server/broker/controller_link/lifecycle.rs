@@ -169,9 +169,9 @@ impl Broker {
     /// Schedules a retry of the registration or heartbeat, with an exponential backoff from 100 ms up to the session
     /// timeout (`resendExponentialBackoff`).
     pub(super) fn communicate_after_failure(&mut self, ctx: &mut Ctx) {
-        let most = self.config.session_timeout_us;
+        let max_backoff_us = self.config.session_timeout_us;
         let lifecycle = &mut self.controller.lifecycle;
-        let pause = (PAUSE_US << lifecycle.failures.min(16)).min(most);
+        let pause = (PAUSE_US << lifecycle.failures.min(16)).min(max_backoff_us);
         lifecycle.failures += 1;
         self.communicate_in(pause, ctx);
     }

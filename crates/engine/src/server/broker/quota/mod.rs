@@ -160,8 +160,8 @@ impl Broker {
         let quota = self.quota(QuotaType::Fetch, client).filter(|quota| *quota > 0);
         match (request.replica, quota) {
             (None, Some(quota)) => {
-                let most = Window::from_config(&self.config).max_bytes(quota);
-                request.max_bytes.min(u32::try_from(most).unwrap_or(u32::MAX))
+                let max_bytes = Window::from_config(&self.config).max_bytes(quota);
+                request.max_bytes.min(u32::try_from(max_bytes).unwrap_or(u32::MAX))
             }
             _ => request.max_bytes,
         }

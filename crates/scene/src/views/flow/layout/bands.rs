@@ -70,7 +70,7 @@ impl FlowScene {
         let own_row = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
 
         let rows = (columns.rows.0, columns.keys_bottom);
-        let least = |pitch: f64| {
+        let min_heights = |pitch: f64| {
             let heights = model.sources.iter().zip(&widths).map(move |(source, widths)| {
                 let height: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
                 (height + 4.0).max(ROW)
@@ -81,9 +81,9 @@ impl FlowScene {
                 .chain(heights)
                 .collect::<Vec<f64>>()
         };
-        let has_space = !columns.is_narrow && least(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
+        let has_space = !columns.is_narrow && min_heights(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
         let pitch = if has_space { SALT_PITCH } else { 0.0 };
-        let centres = spread(&least(pitch), rows, 64.0);
+        let centres = spread(&min_heights(pitch), rows, 64.0);
         let (typed_y, centres) = centres.split_at(usize::from(own_row.is_some()));
 
         // The bands of a lane lie side by side, in the order of their sources.

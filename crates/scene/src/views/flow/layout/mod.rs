@@ -95,9 +95,9 @@ impl FlowScene {
             width_per_rate: full_width / model.full_rate,
         };
         let bands = model.sources.iter().flat_map(|source| &source.bands);
-        let least = 0.7 / scene.width_per_rate;
+        let min_change = 0.7 / scene.width_per_rate;
         let rates: Vec<f64> = bands
-            .map(|band| motion.settle(Mover::Band(band.id), band.per_s, least))
+            .map(|band| motion.settle(Mover::Band(band.id), band.per_s, min_change))
             .collect();
         scene.place_lanes(&rates, motion);
         scene.place_cards(motion);

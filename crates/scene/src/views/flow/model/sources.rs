@@ -193,7 +193,7 @@ fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
 }
 
 /// Returns the subjects (unsalted keys) that get a row, from top to bottom, and the number left out.
-fn subjects(moment: &Moment, highlights: &FlowHighlights, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
+fn subjects(moment: &Moment, highlights: &FlowHighlights, routes: &[Route], max_rows: usize) -> (Vec<KeyId>, usize) {
     let workload = moment.world.keys();
     let has_slot = |subject: &KeyId| moment.traffic.routes.index_of(*subject).is_some();
     let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_slot).collect();
@@ -205,11 +205,11 @@ fn subjects(moment: &Moment, highlights: &FlowHighlights, routes: &[Route], most
     }
     let all = subjects.len() + unplaced;
     let is_new = |key: &str| subjects.iter().all(|subject| highlights.palette.text(*subject) != key);
-    let most = most - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
-    if all > most {
+    let max_rows = max_rows - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
+    if all > max_rows {
         // The workload lists its most frequent subjects first.
         sort_by_key(&mut subjects, |subject| !highlights.keys.contains(subject));
-        subjects.truncate(most - 1);
+        subjects.truncate(max_rows - 1);
     }
     // Sort by initial partition, so that few bands cross at first and a key that moves later stands out.
     let first = first_partitions(moment);

@@ -102,9 +102,9 @@ impl Axis {
     pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         const STEPS: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
         let span = (self.until_us - self.from_us).max(1);
-        let most = ((self.x1 - self.x0) / APART).max(1.0) as Micros;
-        let wide = |step: &Micros| span / (step * 1_000_000) < most;
-        let step = STEPS.into_iter().find(wide).unwrap_or(span / 1_000_000 / most + 1) * 1_000_000;
+        let max_ticks = ((self.x1 - self.x0) / APART).max(1.0) as Micros;
+        let wide = |step: &Micros| span / (step * 1_000_000) < max_ticks;
+        let step = STEPS.into_iter().find(wide).unwrap_or(span / 1_000_000 / max_ticks + 1) * 1_000_000;
         let first = self.from_us.div_ceil(step);
         (first..=self.until_us / step)
             .map(|n| (self.x(n * step), clock_s(n * step)))
